@@ -3317,8 +3317,10 @@ paths:
     get:
       operationId: listMyImports
       tags: [imports]
-      summary: List the caller's imports that can be undone
-      description: Returns the batches of entries and of documents that the caller began, the newest first, and 100 at most.
+      summary: List the imports that can be undone, and those that are unfinished
+      description: |
+        Returns the batches of entries and of documents that the caller began, the newest first, and 100 at most. `unfinished` has the
+        imports of the caller's service that have left something to decide, whoever began them.
       x-permission: imports.write
       x-audit: read
       responses:
@@ -3371,8 +3373,9 @@ paths:
       tags: [imports]
       summary: Save the import settings of a named list
       description: |
-        Send the `settings` of `/v1/imports/read` once the edition is written. Undoing the batch restores the earlier
-        settings. A request without `settings` permanently deletes the list's settings.
+        Send the `source` and the `settings` of `/v1/imports/read` once the edition is written. What it has left to decide is then a
+        task. Undoing the batch restores the earlier settings. A request with neither `settings` nor `settle` permanently deletes the
+        list's settings.
       x-permission: imports.write
       x-audit: write
       x-change: undone by undoImport
@@ -12378,10 +12381,11 @@ components:
           items: {type: string, maxLength: 200}
         all: {type: boolean, description: 'Takes every person of such a list.'}
         all_sheets: {type: boolean, description: 'Reads every sheet that holds a list and is not hidden.'}
-        source: {type: string, maxLength: 200, description: 'The name of the office''s list of which the file is an edition.'}
+        source: {type: string, maxLength: 200, description: 'The office''s list of which the file is an edition. By default, the node proposes one.'}
+        partial: {type: boolean, description: 'The file holds only some persons of the list, so nobody is gone by being absent.'}
         forget: {type: boolean, description: 'Reads the file without what `source` remembers.'}
         refused:
-          description: The lines that a dry run or a write has rejected. They bear on who is `gone`.
+          description: The lines that a dry run or a write has rejected. The `settings` note them as left to decide.
           type: array
           maxItems: 200000
           items: {type: integer}
@@ -12475,6 +12479,8 @@ components:
           type: array
           items: {$ref: '#/components/schemas/GoneEntry'}
         withdrawal: {$ref: '#/components/schemas/WithdrawalPlan'}
+        source: {type: string, description: 'The name under which `settings` are to be remembered.'}
+        proposal: {$ref: '#/components/schemas/ListProposal'}
         recalled: {$ref: '#/components/schemas/SourceSettings'}
         settings: {$ref: '#/components/schemas/SourceSettings'}
         plan: {type: array, description: 'Each person as read, beside the source row.', items: {$ref: '#/components/schemas/PlanStep'}}
@@ -12684,6 +12690,8 @@ components:
           type: string
         action: {$ref: '#/components/schemas/Action'}
         expires_at: {type: string, format: date-time, description: 'With `action`, what a new entry gets.'}
+        warnings: {type: array, items: {$ref: '#/components/schemas/SafetyWarning'}}
+        caveats: {type: array, items: {type: string}}
         names: {type: array, items: {$ref: '#/components/schemas/Name'}}
         births: {type: array, items: {$ref: '#/components/schemas/Birth'}}
         sex: {$ref: '#/components/schemas/Sex'}
@@ -12783,6 +12791,7 @@ components:
           description: For another service's list. The answer then has only `merged`, and the matches that are `withdrawn`.
           type: string
           pattern: '^(un|ftm|nist)$'
+        stem: {type: string, maxLength: 180, description: 'Asks for a `proposal` and nothing else. A new list is named after this.'}
         excerpt: {type: boolean, description: 'The file holds only part of the list, so nobody is gone by being absent.'}
         persons: {type: array, maxItems: 200000, items: {$ref: '#/components/schemas/ListedPerson'}}
     ListMatch:
@@ -12793,13 +12802,15 @@ components:
         line: {type: integer}
         entry: {$ref: '#/components/schemas/EntryId'}
         revision: {type: integer, format: int64}
-        name: {type: string, description: 'With `maybe_listed`, the name in the entry.'}
+        name: {type: string, description: 'The name in the entry, unless that has ended.'}
+        keeps_list: {type: boolean, description: 'The entry stays in another list, so send the line without a `source`.'}
         merged_rows: {type: integer, description: 'On one line of a merged entry whose rows are all in the file, their number.'}
         relation:
           description: |
             `edition` where the line may update the entry, else `listed`, `withdrawn` or `merged`. A line of another case makes a new
             entry. It is `other_warrant` if it has a document of the entry, `other_case` if not, and `new_case` if that was withdrawn.
-            A line is `maybe_listed`, and must wait for an `answer`, if it may be the person of an entry that the file no longer has.
+            A line is `maybe_listed`, and must wait for an `answer`, if it may be the person of an entry that has no row in the file.
+            It is `namesake_in_case`, and makes a new entry, if it has the name and the case of an entry that has its own row.
             A closed or held line of a named list is `unwritten`: the match only says whose line it is.
           type: string
     Recognition:
@@ -12811,6 +12822,18 @@ components:
         sources: {type: array, description: 'The names of the caller''s lists that have editions.', items: {type: string}}
         stale: {type: boolean, description: 'The node is cut off, so the answer may be out of date.'}
         merged: {type: array, items: {$ref: '#/components/schemas/MergedSource'}}
+        proposal: {$ref: '#/components/schemas/ListProposal'}
+
+    ListProposal:
+      description: The list of which a file is an edition, by its persons, or else a new list.
+      type: object
+      additionalProperties: false
+      required: [name, common, size]
+      properties:
+        name: {type: string}
+        common: {type: integer, description: 'How many of the list''s persons the file has.'}
+        size: {type: integer, description: 'How many persons the list has, or 0 for a new list.'}
+        partial: {type: boolean, description: 'The file only ends alerts, so nobody is gone by being absent.'}
     MergedSource:
       description: Where one part of a merged entry came from. A part that came from no list has no `source`.
       type: object
@@ -12831,6 +12854,7 @@ components:
         kind: {$ref: '#/components/schemas/EndKind'}
         other_warrants: {type: array, x-go-type-skip-optional-pointer: false, items: {$ref: '#/components/schemas/OtherWarrant'}}
         merged: {type: boolean, description: 'The entry was merged. It is `unsure` while another row or list may want the person.'}
+        lines: {type: array, description: 'With `unsure`, the first lines that may be the person''s.', items: {type: integer}}
         stated: {type: boolean, description: 'The person''s own row says that the search is over. Withdraw such an entry with the import.'}
         returned: {type: boolean, description: 'The entry came back after a restore without its source. It is `unsure`, since it may be of another list.'}
         source: {$ref: '#/components/schemas/EntrySource'}
@@ -12865,6 +12889,35 @@ components:
       required: [items]
       properties:
         items: {type: array, items: {$ref: '#/components/schemas/PastImport'}}
+        unfinished: {type: array, items: {$ref: '#/components/schemas/UnfinishedImport'}}
+
+    UnfinishedImport:
+      description: |
+        Finish it with `/v1/imports/{batch}/withdrawals`, with `settle` in `/v1/imports/{batch}/source`, or by importing the corrected file.
+      type: object
+      additionalProperties: false
+      required: [source, batch, at, withdrawal]
+      properties:
+        source: {type: string, description: 'The name of the list. It is `#` for an export or another service''s list.'}
+        batch: {type: string}
+        label: {type: string}
+        at: {type: string, format: date-time}
+        gone: {type: array, description: 'Those who are still listed.', items: {$ref: '#/components/schemas/GoneEntry'}}
+        withdrawal: {$ref: '#/components/schemas/WithdrawalPlan'}
+        rows: {type: array, items: {$ref: '#/components/schemas/OpenRow'}}
+        more_gone: {type: integer, description: 'How many more are gone. Importing the file again names them.'}
+        more_rows: {type: integer}
+
+    OpenRow:
+      description: A row that waits for an answer or a correction. The node keeps nothing of what the row says.
+      type: object
+      additionalProperties: false
+      required: [row]
+      properties:
+        row: {type: integer}
+        pending: {type: boolean, description: 'It waits for an answer.'}
+        code: {type: string, description: 'That of the question or the problem. A row that the node has rejected has none.'}
+        field: {type: string}
     PastImport:
       type: object
       additionalProperties: false
@@ -12883,6 +12936,10 @@ components:
       properties:
         name: {type: string, minLength: 1, maxLength: 200}
         settings: {$ref: '#/components/schemas/SourceSettings'}
+        settle:
+          description: Decides what the batch has left. With `gone` those persons stay listed, and with `rows` those rows stay unwritten.
+          type: string
+          pattern: '^(gone|rows)$'
     SourceSettings:
       description: |
         How the editions of a named list are read; see `ListRequest`. In a `ListReading`, `recalled` are the remembered settings that
@@ -12900,6 +12957,7 @@ components:
         sheets: {type: array, maxItems: 200, items: {type: string, maxLength: 200}}
         all_sheets: {type: boolean}
         answers: {type: object, maxProperties: 2000, description: 'By digests of the questions.', additionalProperties: {type: boolean}}
+        unfinished: {type: string, maxLength: 65536, description: 'What is left to decide, to be sent on as it is. `/v1/imports` shows it.'}
         headers_digest: {type: string, maxLength: 16}
         sheets_digest: {type: string, maxLength: 16}
     ImportReport:
@@ -12916,6 +12974,7 @@ components:
         unchanged: {type: integer}
         rejected: {type: integer}
         results: {type: array, items: {$ref: '#/components/schemas/ImportResult'}}
+        names: {type: object, description: 'The names in the caller''s entries of which the results speak, by id.', additionalProperties: {type: string}}
     ImportResult:
       description: For a line with a `revision`, `person` is the stored one, if the entry is the caller's.
       type: object
@@ -12932,6 +12991,19 @@ components:
         warnings: {type: array, items: {$ref: '#/components/schemas/Warning'}}
         successor: {type: string, description: 'The id of the entry under which the person is still listed in this case.'}
         person: {$ref: '#/components/schemas/NamedPerson'}
+        instruction: {$ref: '#/components/schemas/LineInstruction'}
+
+    LineInstruction:
+      description: What officers read of a stored entry once the row of a list has updated it.
+      type: object
+      additionalProperties: false
+      x-go-type-skip-optional-pointer: false
+      required: [action, expires_at]
+      properties:
+        action: {$ref: '#/components/schemas/Action'}
+        expires_at: {type: string, format: date-time}
+        warnings: {type: array, items: {$ref: '#/components/schemas/SafetyWarning'}}
+        caveats: {type: array, items: {type: string}}
     UndoReport:
       type: object
       additionalProperties: false

@@ -2,8 +2,11 @@ package node
 
 import (
 	"cmp"
+	"errors"
 	"maps"
 	"slices"
+	"strconv"
+	"time"
 
 	"vigie/cluster/registry"
 	"vigie/internal/texts"
@@ -11,6 +14,7 @@ import (
 	"vigie/node/search"
 	"vigie/node/upkeep"
 	"vigie/watchlist"
+	"vigie/watchlist/list/listfile"
 )
 
 // listEntryTasks counts the country's own entries that are drafts, due for review, about to end or unable to raise a lead, and its exports.
@@ -56,6 +60,25 @@ func (n *Node) listEntryTasks() (tasks []upkeep.Task, _ error) {
 		tasks = append(tasks, upkeep.NewTask(upkeep.Notice, "exports", "", len(exports)).At("nodes").For(account.IncidentsRead))
 	}
 	return tasks, err
+}
+
+// listImportTasks has a task for each import that has left something to decide. A person may have named a list after somebody, so its
+// name stands only in the detail.
+func (n *Node) listImportTasks() (tasks []upkeep.Task, _ error) {
+	sources, failed := registry.ListSources.List(n.Registry)
+	for _, source := range sources {
+		all, err := n.Imports.ListUnfinished(&source)
+		failed = errors.Join(failed, err)
+		for _, u := range all {
+			subject, day := strconv.FormatInt(u.At, 10), time.UnixMilli(u.At).UTC().Format(time.DateOnly)
+			task := upkeep.NewTask(upkeep.Warning, "import_unfinished", subject, day, u.CountGone(), u.CountRows())
+			if task.Owner = &source.Owner; source.Name != listfile.ListOfIDs {
+				task.Detail = texts.Same(source.Name)
+			}
+			tasks = append(tasks, task.At("imports").For(account.ImportsWrite))
+		}
+	}
+	return tasks, failed
 }
 
 // sumOwnAlerts sums up, by service, the entries of this country that come from no public list.

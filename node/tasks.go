@@ -24,7 +24,8 @@ func (n *Node) openTasks(ctx context.Context) error {
 	n.Alarm = &upkeep.Alarm{Cluster: n.Cluster, Tasks: n.Tasks, Settings: n.Settings}
 	for _, source := range []upkeep.TaskSource{
 		n.listMemberTasks, n.listPostTasks, n.listPartnerTasks, n.listLossTasks, n.listIncidentTasks, n.listFaceTasks, n.listWebhookTasks,
-		n.listAwaitedTasks, n.listEntryTasks, n.listStepsLeft, func() ([]upkeep.Task, error) { return n.Calendar.ListTasks(false), nil },
+		n.listAwaitedTasks, n.listImportTasks, n.listEntryTasks, n.listStepsLeft,
+		func() ([]upkeep.Task, error) { return n.Calendar.ListTasks(false), nil },
 	} {
 		n.Tasks.Add(source)
 	}

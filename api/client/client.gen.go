@@ -6097,6 +6097,9 @@ type GoneEntry struct {
 	// its handover. Otherwise a post that holds somebody calls the owner. `merged` comes from `mergeEntry` alone.
 	Kind EndKind `json:"kind,omitempty,omitzero"`
 
+	// Lines With `unsure`, the first lines that may be the person's.
+	Lines []int `json:"lines,omitempty,omitzero"`
+
 	// Merged The entry was merged. It is `unsure` while another row or list may want the person.
 	Merged        bool            `json:"merged,omitempty,omitzero"`
 	Name          string          `json:"name,omitempty,omitzero"`
@@ -6391,11 +6394,14 @@ type ImportReport struct {
 	DryRun  bool    `json:"dry_run"`
 
 	// Index Of the last command; 0 when nothing was written.
-	Index     int64          `json:"index"`
-	Rejected  int            `json:"rejected"`
-	Replaced  int            `json:"replaced"`
-	Results   []ImportResult `json:"results"`
-	Unchanged int            `json:"unchanged"`
+	Index int64 `json:"index"`
+
+	// Names The names in the caller's entries of which the results speak, by id.
+	Names     map[string]string `json:"names,omitempty,omitzero"`
+	Rejected  int               `json:"rejected"`
+	Replaced  int               `json:"replaced"`
+	Results   []ImportResult    `json:"results"`
+	Unchanged int               `json:"unchanged"`
 }
 
 // ImportRequest defines model for ImportRequest.
@@ -6410,11 +6416,14 @@ type ImportResult struct {
 	Changes []FieldChange `json:"changes,omitempty,omitzero"`
 
 	// Code Why it was rejected.
-	Code    string              `json:"code,omitempty,omitzero"`
-	Errors  []FieldProblem      `json:"errors,omitempty,omitzero"`
-	Id      EntryId             `json:"id,omitempty,omitzero"`
-	Line    int                 `json:"line"`
-	Outcome ImportResultOutcome `json:"outcome"`
+	Code   string         `json:"code,omitempty,omitzero"`
+	Errors []FieldProblem `json:"errors,omitempty,omitzero"`
+	Id     EntryId        `json:"id,omitempty,omitzero"`
+
+	// Instruction What officers read of a stored entry once the row of a list has updated it.
+	Instruction *LineInstruction    `json:"instruction,omitempty"`
+	Line        int                 `json:"line"`
+	Outcome     ImportResultOutcome `json:"outcome"`
 
 	// Person Whom a row or an entry is about. A line with a `revision` that names somebody else than its entry is rejected with
 	// `other_person`. In a review, these are the sheet's cells, and one that is empty or damaged is not compared.
@@ -6709,6 +6718,14 @@ type LimitedView struct {
 	Groups string `json:"groups"`
 }
 
+// LineInstruction What officers read of a stored entry once the row of a list has updated it.
+type LineInstruction struct {
+	Action    Action          `json:"action"`
+	Caveats   []string        `json:"caveats,omitempty,omitzero"`
+	ExpiresAt time.Time       `json:"expires_at"`
+	Warnings  []SafetyWarning `json:"warnings,omitempty,omitzero"`
+}
+
 // LineReview Ends the entry, or keeps it. Without dates, its next review is in a year, and it lasts until then.
 type LineReview struct {
 	Assessment string `json:"assessment"`
@@ -6922,17 +6939,21 @@ type ListLine struct {
 // ListMatch defines model for ListMatch.
 type ListMatch struct {
 	Entry EntryId `json:"entry"`
-	Line  int     `json:"line"`
+
+	// KeepsList The entry stays in another list, so send the line without a `source`.
+	KeepsList bool `json:"keeps_list,omitempty,omitzero"`
+	Line      int  `json:"line"`
 
 	// MergedRows On one line of a merged entry whose rows are all in the file, their number.
 	MergedRows int `json:"merged_rows,omitempty,omitzero"`
 
-	// Name With `maybe_listed`, the name in the entry.
+	// Name The name in the entry, unless that has ended.
 	Name string `json:"name,omitempty,omitzero"`
 
 	// Relation `edition` where the line may update the entry, else `listed`, `withdrawn` or `merged`. A line of another case makes a new
 	// entry. It is `other_warrant` if it has a document of the entry, `other_case` if not, and `new_case` if that was withdrawn.
-	// A line is `maybe_listed`, and must wait for an `answer`, if it may be the person of an entry that the file no longer has.
+	// A line is `maybe_listed`, and must wait for an `answer`, if it may be the person of an entry that has no row in the file.
+	// It is `namesake_in_case`, and makes a new entry, if it has the name and the case of an entry that has its own row.
 	// A closed or held line of a named list is `unwritten`: the match only says whose line it is.
 	Relation string `json:"relation"`
 	Revision int64  `json:"revision"`
@@ -6950,6 +6971,19 @@ type ListProblem struct {
 
 	// Line 0 for what concerns the whole file.
 	Line int `json:"line"`
+}
+
+// ListProposal The list of which a file is an edition, by its persons, or else a new list.
+type ListProposal struct {
+	// Common How many of the list's persons the file has.
+	Common int    `json:"common"`
+	Name   string `json:"name"`
+
+	// Partial The file only ends alerts, so nobody is gone by being absent.
+	Partial bool `json:"partial,omitempty,omitzero"`
+
+	// Size How many persons the list has, or 0 for a new list.
+	Size int `json:"size"`
 }
 
 // ListReading defines model for ListReading.
@@ -6979,7 +7013,10 @@ type ListReading struct {
 
 	// Problems Of the lines that are not in `lines`.
 	Problems []ListProblem `json:"problems"`
-	Question ListProblem   `json:"question,omitempty,omitzero"`
+
+	// Proposal The list of which a file is an edition, by its persons, or else a new list.
+	Proposal ListProposal `json:"proposal,omitempty,omitzero"`
+	Question ListProblem  `json:"question,omitempty,omitzero"`
 
 	// Recalled How the editions of a named list are read; see `ListRequest`. In a `ListReading`, `recalled` are the remembered settings that
 	// were used, and `settings` are those to remember next.
@@ -6998,6 +7035,9 @@ type ListReading struct {
 
 	// Skipped Titles and footers.
 	Skipped []ListProblem `json:"skipped"`
+
+	// Source The name under which `settings` are to be remembered.
+	Source string `json:"source,omitempty,omitzero"`
 
 	// Sources The names of the caller's lists that have editions.
 	Sources []string `json:"sources,omitempty,omitzero"`
@@ -7039,10 +7079,13 @@ type ListRequest struct {
 	// Only Chooses the persons of another service's list by patterns for their ids, such as `LYi.02*`.
 	Only []string `json:"only,omitempty,omitzero"`
 
+	// Partial The file holds only some persons of the list, so nobody is gone by being absent.
+	Partial bool `json:"partial,omitempty,omitzero"`
+
 	// PhotoFiles The paths of the photo files that the caller has. Each line's `photo_files` are among them.
 	PhotoFiles []string `json:"photo_files,omitempty,omitzero"`
 
-	// Refused The lines that a dry run or a write has rejected. They bear on who is `gone`.
+	// Refused The lines that a dry run or a write has rejected. The `settings` note them as left to decide.
 	Refused []int `json:"refused,omitempty,omitzero"`
 
 	// Rejected Asks for `rejected_rows` in place of `lines`, with these reasons.
@@ -7055,7 +7098,7 @@ type ListRequest struct {
 	// Sheet The sheet to read, where several hold a list.
 	Sheet string `json:"sheet,omitempty,omitzero"`
 
-	// Source The name of the office's list of which the file is an edition.
+	// Source The office's list of which the file is an edition. By default, the node proposes one.
 	Source string `json:"source,omitempty,omitzero"`
 
 	// Values As the flags of `vigie import file`. `set` supplies fields for the lines that lack them. `columns` gives a column,
@@ -7080,6 +7123,9 @@ type ListSource struct {
 	// Settings How the editions of a named list are read; see `ListRequest`. In a `ListReading`, `recalled` are the remembered settings that
 	// were used, and `settings` are those to remember next.
 	Settings *SourceSettings `json:"settings,omitempty"`
+
+	// Settle Decides what the batch has left. With `gone` those persons stay listed, and with `rows` those rows stay unwritten.
+	Settle string `json:"settle,omitempty,omitzero"`
 }
 
 // ListedClearance A clearance. Of one that a `partner` gave, only the post and the dates are known.
@@ -7823,6 +7869,17 @@ type OpenReferral struct {
 	Ticket Ticket `json:"ticket,omitempty,omitzero"`
 }
 
+// OpenRow A row that waits for an answer or a correction. The node keeps nothing of what the row says.
+type OpenRow struct {
+	// Code That of the question or the problem. A row that the node has rejected has none.
+	Code  string `json:"code,omitempty,omitzero"`
+	Field string `json:"field,omitempty,omitzero"`
+
+	// Pending It waits for an answer.
+	Pending bool `json:"pending,omitempty,omitzero"`
+	Row     int  `json:"row"`
+}
+
 // OperatingPoint defines model for OperatingPoint.
 type OperatingPoint struct {
 	Calibration string `json:"calibration"`
@@ -8383,7 +8440,8 @@ type PastImport struct {
 
 // PastImportList defines model for PastImportList.
 type PastImportList struct {
-	Items []PastImport `json:"items"`
+	Items      []PastImport       `json:"items"`
+	Unfinished []UnfinishedImport `json:"unfinished,omitempty,omitzero"`
 }
 
 // PersonCase defines model for PersonCase.
@@ -8481,6 +8539,7 @@ type PhotoVerdict struct {
 type PlanStep struct {
 	Action    Action     `json:"action,omitempty,omitzero"`
 	Births    []Birth    `json:"births,omitempty,omitzero"`
+	Caveats   []string   `json:"caveats,omitempty,omitzero"`
 	Cells     []string   `json:"cells,omitempty,omitzero"`
 	Documents []Document `json:"documents,omitempty,omitzero"`
 
@@ -8504,7 +8563,8 @@ type PlanStep struct {
 	Sex Sex `json:"sex,omitempty,omitzero"`
 
 	// Sheet Where several were read.
-	Sheet string `json:"sheet,omitempty,omitzero"`
+	Sheet    string          `json:"sheet,omitempty,omitzero"`
+	Warnings []SafetyWarning `json:"warnings,omitempty,omitzero"`
 }
 
 // PlannedChange defines model for PlannedChange.
@@ -8913,6 +8973,9 @@ type Recognition struct {
 	Matches []ListMatch    `json:"matches,omitempty,omitzero"`
 	Merged  []MergedSource `json:"merged,omitempty,omitzero"`
 
+	// Proposal The list of which a file is an edition, by its persons, or else a new list.
+	Proposal ListProposal `json:"proposal,omitempty,omitzero"`
+
 	// Sources The names of the caller's lists that have editions.
 	Sources []string `json:"sources,omitempty,omitzero"`
 
@@ -8931,6 +8994,9 @@ type RecognitionRequest struct {
 
 	// Source The name of the office's list of which the file is an edition.
 	Source string `json:"source,omitempty,omitzero"`
+
+	// Stem Asks for a `proposal` and nothing else. A new list is named after this.
+	Stem string `json:"stem,omitempty,omitzero"`
 }
 
 // RecordConflict What a post did not know when it decided without the cluster. The instruction's `notice` says it in words.
@@ -9906,7 +9972,10 @@ type SourceSettings struct {
 	Set           map[string]string `json:"set,omitempty,omitzero"`
 	Sheets        []string          `json:"sheets,omitempty,omitzero"`
 	SheetsDigest  string            `json:"sheets_digest,omitempty,omitzero"`
-	Values        map[string]string `json:"values,omitempty,omitzero"`
+
+	// Unfinished What is left to decide, to be sent on as it is. `/v1/imports` shows it.
+	Unfinished string            `json:"unfinished,omitempty,omitzero"`
+	Values     map[string]string `json:"values,omitempty,omitzero"`
 }
 
 // Spelling defines model for Spelling.
@@ -10592,6 +10661,25 @@ type UndoReport struct {
 	Relisted int  `json:"relisted,omitempty,omitzero"`
 	Replayed bool `json:"replayed"`
 	Undone   int  `json:"undone"`
+}
+
+// UnfinishedImport Finish it with `/v1/imports/{batch}/withdrawals`, with `settle` in `/v1/imports/{batch}/source`, or by importing the corrected file.
+type UnfinishedImport struct {
+	At    time.Time `json:"at"`
+	Batch string    `json:"batch"`
+
+	// Gone Those who are still listed.
+	Gone  []GoneEntry `json:"gone,omitempty,omitzero"`
+	Label string      `json:"label,omitempty,omitzero"`
+
+	// MoreGone How many more are gone. Importing the file again names them.
+	MoreGone int       `json:"more_gone,omitempty,omitzero"`
+	MoreRows int       `json:"more_rows,omitempty,omitzero"`
+	Rows     []OpenRow `json:"rows,omitempty,omitzero"`
+
+	// Source The name of the list. It is `#` for an export or another service's list.
+	Source     string         `json:"source"`
+	Withdrawal WithdrawalPlan `json:"withdrawal"`
 }
 
 // UnsettledRecipient defines model for UnsettledRecipient.
@@ -14468,9 +14556,10 @@ type ClientInterface interface {
 	// Corresponds with POST /v1/hit-reports/{adjudication}/acknowledge (the `AcknowledgeHitReport` operationId).
 	AcknowledgeHitReport(ctx context.Context, adjudication AdjudicationId, params *AcknowledgeHitReportParams, reqEditors ...RequestEditorFn) (*http.Response, error)
 
-	// ListMyImports List the caller's imports that can be undone
+	// ListMyImports List the imports that can be undone, and those that are unfinished
 	//
-	// Returns the batches of entries and of documents that the caller began, the newest first, and 100 at most.
+	// Returns the batches of entries and of documents that the caller began, the newest first, and 100 at most. `unfinished` has the
+	// imports of the caller's service that have left something to decide, whoever began them.
 	//
 	// Corresponds with GET /v1/imports (the `ListMyImports` operationId).
 	ListMyImports(ctx context.Context, reqEditors ...RequestEditorFn) (*http.Response, error)
@@ -14612,8 +14701,9 @@ type ClientInterface interface {
 
 	// RememberListSourceWithBody Save the import settings of a named list
 	//
-	// Send the `settings` of `/v1/imports/read` once the edition is written. Undoing the batch restores the earlier
-	// settings. A request without `settings` permanently deletes the list's settings.
+	// Send the `source` and the `settings` of `/v1/imports/read` once the edition is written. What it has left to decide is then a
+	// task. Undoing the batch restores the earlier settings. A request with neither `settings` nor `settle` permanently deletes the
+	// list's settings.
 	//
 	// Takes any type of body and a specified content type.
 	//
@@ -14622,8 +14712,9 @@ type ClientInterface interface {
 
 	// RememberListSource Save the import settings of a named list
 	//
-	// Send the `settings` of `/v1/imports/read` once the edition is written. Undoing the batch restores the earlier
-	// settings. A request without `settings` permanently deletes the list's settings.
+	// Send the `source` and the `settings` of `/v1/imports/read` once the edition is written. What it has left to decide is then a
+	// task. Undoing the batch restores the earlier settings. A request with neither `settings` nor `settle` permanently deletes the
+	// list's settings.
 	//
 	// Takes a body of the `application/json` content type.
 	//
@@ -19544,9 +19635,10 @@ func (c *Raw) AcknowledgeHitReport(ctx context.Context, adjudication Adjudicatio
 	return c.Client.Do(req)
 }
 
-// ListMyImports List the caller's imports that can be undone
+// ListMyImports List the imports that can be undone, and those that are unfinished
 //
-// Returns the batches of entries and of documents that the caller began, the newest first, and 100 at most.
+// Returns the batches of entries and of documents that the caller began, the newest first, and 100 at most. `unfinished` has the
+// imports of the caller's service that have left something to decide, whoever began them.
 //
 // Corresponds with GET /v1/imports (the `ListMyImports` operationId).
 func (c *Raw) ListMyImports(ctx context.Context, reqEditors ...RequestEditorFn) (*http.Response, error) {
@@ -19788,8 +19880,9 @@ func (c *Raw) ImportEntries(ctx context.Context, batch BatchId, params *ImportEn
 
 // RememberListSourceWithBody Save the import settings of a named list
 //
-// Send the `settings` of `/v1/imports/read` once the edition is written. Undoing the batch restores the earlier
-// settings. A request without `settings` permanently deletes the list's settings.
+// Send the `source` and the `settings` of `/v1/imports/read` once the edition is written. What it has left to decide is then a
+// task. Undoing the batch restores the earlier settings. A request with neither `settings` nor `settle` permanently deletes the
+// list's settings.
 //
 // Takes any type of body and a specified content type.
 //
@@ -19808,8 +19901,9 @@ func (c *Raw) RememberListSourceWithBody(ctx context.Context, batch BatchId, par
 
 // RememberListSource Save the import settings of a named list
 //
-// Send the `settings` of `/v1/imports/read` once the edition is written. Undoing the batch restores the earlier
-// settings. A request without `settings` permanently deletes the list's settings.
+// Send the `source` and the `settings` of `/v1/imports/read` once the edition is written. What it has left to decide is then a
+// task. Undoing the batch restores the earlier settings. A request with neither `settings` nor `settle` permanently deletes the
+// list's settings.
 //
 // Takes a body of the `application/json` content type.
 //

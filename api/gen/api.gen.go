@@ -302,7 +302,7 @@ type ServerInterface interface {
 	// AcknowledgeHitReport Tell a partner that its report was read
 	// (POST /v1/hit-reports/{adjudication}/acknowledge)
 	AcknowledgeHitReport(ctx echo.Context, adjudication AdjudicationId, params AcknowledgeHitReportParams) error
-	// ListMyImports List the caller's imports that can be undone
+	// ListMyImports List the imports that can be undone, and those that are unfinished
 	// (GET /v1/imports)
 	ListMyImports(ctx echo.Context) error
 	// ReadList Read a list file without importing it
@@ -10307,7 +10307,7 @@ type StrictServerInterface interface {
 	// AcknowledgeHitReport Tell a partner that its report was read
 	// (POST /v1/hit-reports/{adjudication}/acknowledge)
 	AcknowledgeHitReport(ctx context.Context, request AcknowledgeHitReportRequestObject) (AcknowledgeHitReportResponseObject, error)
-	// ListMyImports List the caller's imports that can be undone
+	// ListMyImports List the imports that can be undone, and those that are unfinished
 	// (GET /v1/imports)
 	ListMyImports(ctx context.Context, request ListMyImportsRequestObject) (ListMyImportsResponseObject, error)
 	// ReadList Read a list file without importing it

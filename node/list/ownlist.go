@@ -66,6 +66,20 @@ func (s *Imports) LoadOwnList(ctx context.Context, origin watchlist.Origin, list
 	return own, nil
 }
 
+// ListOfficeEntries returns a service's entries that belong to an office's list and have not ended.
+func (s *Imports) ListOfficeEntries(ctx context.Context, origin watchlist.Origin) (live []*edition.Stored, _ error) {
+	now := s.Cluster.Now().UnixMilli()
+	for e, err := range s.Registry.EachEntry(ctx, func(e *watchlist.Entry) bool {
+		return e.Source.Format == watchlist.SourceOffice && !e.Ended(now) && SameOwner(s.Cluster, e.Origin, origin)
+	}) {
+		if err != nil {
+			return nil, err
+		}
+		live = append(live, edition.Summarise(e, nil)...)
+	}
+	return live, nil
+}
+
 // listFormer returns the earlier identities of an office's entry that was corrected, if its list is the given one or has no name.
 func (s *Imports) listFormer(e *watchlist.Entry, list watchlist.Source) (former []listfile.Identity, _ error) {
 	if e.Corrected.Revision <= 1 || list.ID == "" || cmp.Or(e.Source, list) != list {

@@ -20,12 +20,23 @@ func (h *Importer) RecognisePersons(
 	ctx context.Context, req gen.RecognisePersonsRequestObject,
 ) (gen.RecognisePersonsResponseObject, error) {
 	persons := wire.Map(req.Body.Persons, func(p client.ListedPerson) listfile.Identity { return listfile.Identity(p) })
+	if req.Body.Stem != "" {
+		proposal, err := h.proposeList(ctx, persons, req.Body.Stem)
+		return gen.RecognisePersons200JSONResponse{Proposal: client.ListProposal(proposal)}, err
+	}
 	if req.Body.Format != "" {
 		out, err := h.recogniseForeign(ctx, persons, req.Body.Format)
 		return gen.RecognisePersons200JSONResponse(out), err
 	}
 	out, err := h.recognise(ctx, persons, req.Body.Source, req.Body.Excerpt)
 	return gen.RecognisePersons200JSONResponse(out), err
+}
+
+// proposeList returns the one of the caller's lists that has a file's persons, or a new one.
+func (h *Importer) proposeList(ctx context.Context, persons []listfile.Identity, stem string) (listfile.Proposal, error) {
+	_ = h.CatchUp(ctx) // A node that is cut off still makes a plan, which then says that it is stale.
+	live, err := h.Node.Imports.ListOfficeEntries(ctx, h.Access.Owner(request.CallOf(ctx)))
+	return edition.ProposeList(persons, live, listfile.NameList(stem)), err
 }
 
 // recognise compares persons with the caller's own entries.
@@ -81,7 +92,7 @@ func refuseUpdate(update *client.LineUpdate, old *watchlist.Entry) error {
 	case update == nil:
 	case update.CompareOnly:
 		return request.FailField("duplicate_person", "", "already_listed", "entry "+string(old.ID)+
-			" has this person with other details: import the file as an edition of that entry's list, or edit the entry; "+
+			" has this person with other details: edit the entry, or import the file as an edition of that entry's list; "+
 			"a second warrant needs a case reference of its own")
 	case update.Revision > 0 && uint64(update.Revision) != old.Revision:
 		return request.FailField("revision_conflict", "", "changed_since_plan", "the entry was changed meanwhile: check the file again")

@@ -59,7 +59,7 @@ func (w *lineWriter) prepareEntry(ctx context.Context, line *client.ImportLine) 
 	}
 	if old != nil && edition.IsSameEntry(old, e) {
 		it.result = unchangedResult(string(e.ID), old.Revision)
-		it.result.Warnings = kept
+		it.result.Warnings, it.result.Instruction = kept, describeInstruction(line, e)
 		return it, nil
 	}
 	changes, err := checkChange(line, old, e)
@@ -85,9 +85,22 @@ func (w *lineWriter) prepareEntry(ctx context.Context, line *client.ImportLine) 
 	}
 	it.result = previewResult(string(e.ID), put.IfRevision)
 	it.put, it.size, it.named = put, size, line.Id+line.Reference != ""
-	it.result.Changes = changes
+	if it.result.Changes = changes; old != nil {
+		it.result.Instruction = describeInstruction(line, e)
+	}
 	it.result.Warnings, err = w.warnOfLine(ctx, line, e, old, append(kept, w.Editor.Stopped.warn(e, old)...), w.isDry)
 	return it, err
+}
+
+// describeInstruction returns what officers read of an entry that a row updates. A program, which has references, shows no plan.
+func describeInstruction(line *client.ImportLine, e *watchlist.Entry) *client.LineInstruction {
+	if line.Reference != "" {
+		return nil
+	}
+	return &client.LineInstruction{
+		Action: client.Action(e.Action), ExpiresAt: wire.TimeAt(e.ExpiresAt), Caveats: e.Caveats,
+		Warnings: wire.CastAll[client.SafetyWarning](e.Warnings),
+	}
 }
 
 var errStaleSheet = request.FailField("revision_conflict", "/revision", "changed_since_export",

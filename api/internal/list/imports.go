@@ -5,6 +5,7 @@ import (
 	"context"
 	"fmt"
 	"slices"
+	"strings"
 
 	"vigie/api/client"
 	"vigie/api/gen"
@@ -13,6 +14,7 @@ import (
 	"vigie/api/internal/wire"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
+	"vigie/watchlist/list/listfile"
 )
 
 // Importer reads list files and writes entries in batches that can be undone.
@@ -70,7 +72,26 @@ func (h *Importer) ImportEntries(ctx context.Context, req gen.ImportEntriesReque
 	}
 	addResults(&report, items)
 	slices.SortStableFunc(report.Results, func(a, b client.ImportResult) int { return a.Line - b.Line })
+	report.Names = h.nameMentioned(c, report.Results)
 	return gen.ImportEntries200JSONResponse(report), nil
+}
+
+// nameMentioned returns the names in the caller's entries whose ids stand in the results' errors and warnings, which never hold a name.
+func (h *Importer) nameMentioned(c *request.Call, results []client.ImportResult) map[string]string {
+	var details []string
+	for _, r := range results {
+		details = append(details, wire.Map(r.Errors, func(p client.FieldProblem) string { return p.Detail })...)
+		details = append(details, wire.Map(r.Warnings, func(w client.Warning) string { return w.Detail })...)
+	}
+	names := map[string]string{}
+	for _, id := range listfile.EntryIDPattern.FindAllString(strings.Join(details, " "), -1) {
+		e, _ := h.Node.Registry.FindEntry(watchlist.EntryID(id)) // The lines are written, and count without the name.
+		if e != nil && len(e.Names) > 0 && h.Access.CheckOwner(c, e.Origin) == nil {
+			c.RecordDisclosed(e.ID)
+			names[id] = e.Names[0].Full
+		}
+	}
+	return names
 }
 
 // makeEntryBatch returns the function that puts writes of entries into one command of a batch.

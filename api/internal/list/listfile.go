@@ -29,17 +29,10 @@ const (
 // ReadList reads an uploaded list and returns its lines, without writing anything.
 func (h *Importer) ReadList(ctx context.Context, req gen.ReadListRequestObject) (gen.ReadListResponseObject, error) {
 	in := req.Body
-	remembered, sources, err := h.loadSource(ctx, in.Source)
-	if err != nil {
-		return nil, err
-	}
-	if in.Forget {
-		remembered = listfile.SourceSettings{}
-	}
 	var kind roster.Kind
 	var edition *listfile.Edition
-	err = h.Scheduler.Run(ctx, request.LongJobs, func() (err error) {
-		kind, edition, err = readList(ctx, in, remembered, h.Now())
+	err := h.Scheduler.Run(ctx, request.LongJobs, func() (err error) {
+		kind, edition, err = h.readList(ctx, in)
 		return err
 	})
 	var problem listfile.Problem
@@ -61,14 +54,14 @@ func (h *Importer) ReadList(ctx context.Context, req gen.ReadListRequestObject) 
 	}
 	var known client.Recognition
 	if kind == roster.Entries && read.SourceFormat() == "" && len(in.Rejected) == 0 {
-		if known, err = h.recognise(ctx, read.Identities(), in.Source, read.IsExcerpt() || read.Question != nil); err != nil {
+		if known, err = h.recognise(ctx, read.Identities(), nameSource(edition), read.IsExcerpt() || read.Question != nil); err != nil {
 			return nil, err
 		}
 		read.ApplyMatches(wire.Map(known.Matches, func(m client.ListMatch) listfile.Match { return listfile.Match(m) }))
 	}
 	read.CompletePlan()
 	out := client.ListReading{
-		Gone: append(gone, known.Gone...), Unchosen: read.Unchosen, Stale: known.Stale,
+		Gone: append(gone, known.Gone...), Unchosen: read.Unchosen, Stale: known.Stale, Sources: known.Sources,
 		Plan: wire.Map(read.Plan, stepOut), Holds: wire.Map(read.Holds, holdOut),
 		Format: read.Format, Encoding: read.Encoding, Separator: read.Separator, Sheets: read.Sheets, Missing: read.Missing,
 		Count:  read.Lines,
@@ -79,10 +72,10 @@ func (h *Importer) ReadList(ctx context.Context, req gen.ReadListRequestObject) 
 	if err := h.nameStoredPersons(ctx, read.Plan, out.Plan); err != nil {
 		return nil, err
 	}
-	out.Sources = slices.Compact(slices.Sorted(slices.Values(append(sources, known.Sources...))))
-	out.Withdrawal = decideGone(read, out.Gone, in.Refused)
-	if in.Source != "" {
-		out.Recalled, out.Settings = (*client.SourceSettings)(&edition.Recalled), (*client.SourceSettings)(edition.MakeSettings())
+	if kind == roster.Entries {
+		if err := h.concludeReading(ctx, edition, in.Refused, &out); err != nil {
+			return nil, err
+		}
 	}
 	for i, p := range read.Problems {
 		out.Problems[i].Cell = read.FindUnknownWord(p)
@@ -103,24 +96,45 @@ func (h *Importer) ReadList(ctx context.Context, req gen.ReadListRequestObject) 
 	return gen.ReadList200JSONResponse(out), err
 }
 
-// decideGone settles the reasons of the entries that are gone.
-func decideGone(read *listfile.List, gone []client.GoneEntry, refused []int) client.WithdrawalPlan {
-	departures := wire.Map(gone, func(g client.GoneEntry) listfile.Departure { return listfile.Departure{Name: g.Name, Reason: g.Reason} })
-	plan := read.DecideGone(departures, refused)
-	for i, d := range departures {
-		gone[i].Reason, gone[i].Stated = d.Reason, d.IsStated
+// nameSource returns the office's list of which a file is an edition, or "".
+func nameSource(e *listfile.Edition) string {
+	if e.Name == listfile.ListOfIDs {
+		return ""
 	}
-	return client.WithdrawalPlan(plan)
+	return e.Name
 }
 
-func readList(
-	ctx context.Context, in *client.ListRequest, remembered listfile.SourceSettings, now time.Time,
-) (roster.Kind, *listfile.Edition, error) {
+// concludeReading settles who is gone, and says which list the file belongs to and what that is to remember.
+func (h *Importer) concludeReading(ctx context.Context, e *listfile.Edition, refused []int, out *client.ListReading) error {
+	departures := wire.Map(out.Gone, func(g client.GoneEntry) listfile.Departure {
+		return listfile.Departure{Entry: watchlist.EntryID(g.EntryId), Name: g.Name, Reason: g.Reason, Kind: watchlist.EndKind(g.Kind)}
+	})
+	out.Withdrawal = client.WithdrawalPlan(e.DecideGone(departures))
+	for i, d := range departures {
+		out.Gone[i].Reason, out.Gone[i].Stated = d.Reason, d.IsStated
+	}
+	out.Source, out.Proposal = e.Name, client.ListProposal(e.Proposal)
+	out.Settings = (*client.SourceSettings)(e.Conclude(departures, out.Withdrawal.ListSize, refused))
+	if e.Name != listfile.ListOfIDs {
+		out.Recalled = (*client.SourceSettings)(&e.Recalled)
+	}
+	sources, err := h.listSources(ctx)
+	for _, source := range sources {
+		if source.Name != listfile.ListOfIDs && !listfile.IsProposedName(source.Name) {
+			out.Sources = append(out.Sources, source.Name)
+		}
+	}
+	out.Sources = slices.Compact(slices.Sorted(slices.Values(out.Sources)))
+	return err
+}
+
+func (h *Importer) readList(ctx context.Context, in *client.ListRequest) (roster.Kind, *listfile.Edition, error) {
+	now := h.Now()
 	if len(in.File) > maxListBytes {
 		return 0, nil, sheet.TooLargeError{Detail: "the file has more than 32 MiB: split it, or use 'vigie import file'"}
 	}
-	opt := listfile.Options{Set: in.Set, Only: in.Only, All: in.All, Wanted: in.Wanted, Source: in.Source}
-	opt.AllSheets, opt.FileName, opt.Done = in.AllSheets, in.FileName, ctx.Done()
+	opt := listfile.Options{Set: in.Set, Only: in.Only, All: in.All, Wanted: in.Wanted, Source: strings.TrimSpace(in.Source)}
+	opt.Partial, opt.AllSheets, opt.FileName, opt.Done = in.Partial, in.AllSheets, in.FileName, ctx.Done()
 	opt.Today, opt.Sheet, opt.Order, opt.Values = now, in.Sheet, cell.Order(in.DateOrder), in.Values
 	opt.Columns = map[string]roster.Field{}
 	for column, field := range in.Columns {
@@ -133,7 +147,12 @@ func readList(
 		read, err := listfile.ReadReports(in.File, opt, now.UTC().AddDate(reportYears, 0, 0).Truncate(24*time.Hour))
 		return roster.Documents, &listfile.Edition{List: read}, err
 	}
-	read, err := listfile.ReadEdition(in.File, opt, remembered)
+	read, err := listfile.OpenEdition(in.File, opt, in.Forget, listfile.Lists{
+		Propose: func(persons []listfile.Identity, stem string) (listfile.Proposal, error) {
+			return h.proposeList(ctx, persons, stem)
+		},
+		Recall: func(name string) (listfile.SourceSettings, error) { return h.loadSource(ctx, name) },
+	})
 	return roster.Entries, read, err
 }
 
@@ -150,7 +169,7 @@ func stepOut(s *listfile.Step) client.PlanStep {
 	step := client.PlanStep{
 		Line: s.Line, Row: listfile.RowOf(s.Line), Sheet: s.Sheet, Cells: s.Cells, Outcome: string(s.Outcome),
 		Names: e.Names, Births: e.Births, Sex: e.Sex, Nationalities: e.Nationalities, Documents: e.Documents, Parents: e.Parents,
-		Objects: e.Objects,
+		Objects: e.Objects, Warnings: e.Warnings, Caveats: e.Caveats,
 	}
 	if s.Outcome == listfile.Add && s.Person.ID == "" {
 		step.Action, step.ExpiresAt = e.Action, e.ExpiresAt
@@ -252,11 +271,13 @@ func (h *Importer) linkImported(ctx context.Context, read *listfile.List) ([]cli
 	c := request.CallOf(ctx)
 	keep := h.Reader.filterBySource(c, func(*watchlist.Entry) bool { return true }, read.SourceFormat())
 	var earlier []listfile.Imported
+	names := map[watchlist.EntryID]string{}
 	for e, err := range h.Node.Registry.EachEntry(ctx, keep) {
 		if err != nil {
 			return nil, err
 		}
 		earlier = append(earlier, listfile.Imported{Entry: e.ID, Source: e.Source})
+		names[e.ID] = listfile.IdentityOf(e).Name
 	}
 	known, err := h.recogniseForeign(ctx, read.ForeignIdentities(), read.SourceFormat())
 	if err != nil {
@@ -272,6 +293,8 @@ func (h *Importer) linkImported(ctx context.Context, read *listfile.List) ([]cli
 		if len(c.Event.Entries) < request.MaxAudited {
 			c.Event.Entries = append(c.Event.Entries, e.Entry)
 		}
-		return client.GoneEntry{EntryId: string(e.Entry), Source: wire.SourceOut(e.Source), Reason: e.Reason(), Merged: e.IsShared}
+		return client.GoneEntry{
+			EntryId: string(e.Entry), Name: names[e.Entry], Source: wire.SourceOut(e.Source), Reason: e.Reason(), Merged: e.IsShared,
+		}
 	}), nil
 }

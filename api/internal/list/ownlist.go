@@ -47,6 +47,6 @@ func goneOut(g edition.Gone) client.GoneEntry {
 	source := cmp.Or(g.Source, watchlist.Source{Format: watchlist.SourceOffice, ID: cmp.Or(string(g.Batch), string(g.ID))})
 	return client.GoneEntry{
 		EntryId: string(g.ID), Source: wire.SourceOut(source), Name: g.Name, Birth: g.Birth, Reason: g.Reason,
-		Kind: client.EndKind(g.Kind), Merged: g.IsPart || g.IsMerged, Returned: g.HasLostSource,
+		Kind: client.EndKind(g.Kind), Merged: g.IsPart || g.IsMerged, Returned: g.HasLostSource, Lines: g.Lines,
 	}
 }

@@ -59,10 +59,10 @@ func TestE2EEditions(t *testing.T) {
 
 	second := []string{"Ibou XIT;1990-02-13;;;", first[0], "Awa XOLL;1985-06-17;A0123456;;", first[2] + "Arrêté le 3 juin"}
 	command = makeImport(t, filepath.Join(dir, "june.csv"), second)
-	v.fails(exitHeld, "add --source NAME", append(command, "--dry-run")...)
+	v.fails(exitHeld, `edition of the list "liste #1"`, append(command, "--dry-run")...)
 	command = append(command, "--source", "Mbour")
 	_, plan, _ := v.run(t.Context(), "", append(command, "--dry-run", "--withdraw-gone")...)
-	v.has(plan, "1 added, 1 updated, 1 unchanged, 1 held, 0 rejected, 0 left out, 2 gone", "Awa XOL -> Awa XOLL",
+	v.has(plan, "1 added, 1 updated, 1 unchanged, 1 held, 0 rejected, 0 left out, 2 gone", "Awa XOL  Awa XOLL",
 		"from Ibou XIT | 1990-02-13", "--not-wanted arrete-le-3-juin")
 	checkActiveRows(t, c, first)
 
@@ -74,4 +74,32 @@ func TestE2EEditions(t *testing.T) {
 	checkActiveRows(t, c, first)
 	v.ok(append(command, "--withdraw-gone")...)
 	checkActiveRows(t, c, second[:3])
+}
+
+// TestE2EThreeMonths: with every default accepted, the third month's persons are wanted, and a task names the others until somebody
+// decides.
+func TestE2EThreeMonths(t *testing.T) {
+	t.Parallel()
+	o, rows, dir := newListOffice(t), makeRows(10), t.TempDir()
+	o.ok(makeImport(t, filepath.Join(dir, "Mbour janvier 2027.csv"), rows[:6])...)
+	o.lacks(o.ok("today"), "unfinished")
+	sendMonth := func(name string, rows ...string) []string {
+		return makeImport(t, filepath.Join(dir, name), rows)[:3] // The list remembers the flags.
+	}
+	rows[1] = strings.Replace(rows[1], "1963-02-14", "1964-02-14", 1)
+	o.has(o.ok(sendMonth("février.csv", rows[1:8]...)...), `edition of the list "mbour #1"`, "2 added, 1 updated", "NOT FINISHED")
+	march := append(slices.Clone(rows[2:9]), "Penda QISSA;31/02/1987;;D-9;")
+	o.fails(exitFailure, "Penda QISSA, line 9", sendMonth("mars.csv", march...)...)
+	checkActiveRows(t, o.nodes, rows[:9])
+
+	o.nodes.Kill9(0)
+	must(t, o.nodes.Restart(t.Context(), 0))
+	o.until([]string{"still wanted: 2; rows to decide: 1"}, "today")
+	o.has(o.ok("import", "finish"), "Ali XARR", "Awa QOLLE", "line 9")
+	o.lacks(o.ok("import", "finish", "--withdraw-gone"), "Ali XARR")
+	checkActiveRows(t, o.nodes, rows[2:9])
+	o.has(o.ok("today"), "still wanted: 0; rows to decide: 1")
+	o.ok(sendMonth("mars corrigé.csv", rows[2:]...)...)
+	checkActiveRows(t, o.nodes, rows[2:])
+	o.lacks(o.ok("today"), "unfinished")
 }

@@ -146,7 +146,7 @@ func testImportSource(t *testing.T, c *clustertest.Cluster) {
 	v.ok("entry", "edit", first["XXi.001"].Id, "--set", "status=active", "--set", "action=arrest")
 
 	publish("XXi.001 Specimen Wxprimo", "XXi.003 Specimen Wxtre")
-	v.has(v.ok(command...), "1 have changed and 1 have not", first["XXi.002"].Id+": XXi.002 (has left the list)", "--withdraw-gone")
+	v.has(v.ok(command...), "1 have changed and 1 have not", "Specimen Wxdue (has left the list)", "--withdraw-gone")
 	v.has(v.ok("entry", "get", first["XXi.001"].Id), "Wxprimo", "active, revision 3", "on sight: arrest", "un XXi.001")
 	if after := imported(); len(after) != 3 || after["XXi.003"].Revision != 1 {
 		t.Errorf("after the newer file: %v", after)

@@ -1,5 +1,7 @@
 // Package edition finds the stored entries of the persons in an office's list, whose rows have no ids.
 //
+// ProposeList tells of which list a file is an edition.
+//
 // Give Recognise the file's persons and the owner's entries. It pairs them by document, case reference, name and birth, and says
 // who has left the list. Where it can't be sure it pairs nobody: a person who is added anew costs less than a photo and a warrant
 // that pass to a stranger. If such a row may still be the person of an entry that has vanished, it raises a question.

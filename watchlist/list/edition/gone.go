@@ -2,10 +2,14 @@ package edition
 
 import (
 	"slices"
+	"strings"
+	"unicode"
 
 	"vigie/watchlist"
+	"vigie/watchlist/cell"
 	"vigie/watchlist/list/listfile"
 	"vigie/watchlist/list/takenoff"
+	"vigie/watchlist/sheet"
 )
 
 // Gone is an entry that the file no longer wants.
@@ -15,16 +19,75 @@ type Gone struct {
 	Reason string
 	// Kind is how the alert ended, if the person's lines leave no doubt.
 	Kind watchlist.EndKind
+	// Lines are the first of the unwritten lines that may be the person's, and so make the reason "unsure".
+	Lines []int
+}
+
+const (
+	// maxGoneLines is the most Gone.Lines.
+	maxGoneLines = 5
+	// maxComparisons is the most pairs of an unwritten line and an absent entry that are compared. Beyond it, any may concern any.
+	maxComparisons = 100_000
+)
+
+// doubter finds the lines that are not written, have found no entry, and may be an absent person's.
+type doubter struct {
+	unread []*person
+	// byDocument has the wanted lines without an entry. The node refuses one with the document and the case of another entry.
+	byDocument map[string]*person
+	caseSizes  map[string]int
+	budget     int
+}
+
+func newDoubter(lines []*person) *doubter {
+	d := &doubter{byDocument: map[string]*person{}, caseSizes: map[string]int{}, budget: maxComparisons}
+	for _, l := range lines {
+		d.caseSizes[l.reference]++
+		switch state := l.line.State; {
+		case !isSingle(l):
+		case state == listfile.LineRejected || state == listfile.LineHeld:
+			d.unread = append(d.unread, l)
+		case state == listfile.LineWanted:
+			for _, number := range l.documents {
+				d.byDocument[number] = l
+			}
+		}
+	}
+	return d
+}
+
+func (d *doubter) listLines(e *person) (lines []int) {
+	for _, number := range e.documents {
+		if l := d.byDocument[number]; l != nil && (!l.ownCase || shareCase(l, e)) {
+			return []int{l.line.Line}
+		}
+	}
+	for _, l := range d.unread {
+		if d.budget--; d.budget < 0 || d.mayConcern(l, e) {
+			lines = append(lines, l.line.Line)
+		}
+		if len(lines) == maxGoneLines {
+			break
+		}
+	}
+	return lines
+}
+
+// mayConcern reports whether a line has anything in common with an entry. One without a legible name needs only not to contradict it.
+func (d *doubter) mayConcern(l, e *person) bool {
+	name := l.line.Name
+	if l.name == "" || strings.ContainsFunc(name, unicode.IsDigit) || cell.HasLostLetters(name) || sheet.Misread(name) {
+		return haveNearBirths(l.birth, e.birth) && !differInPapers(l, e) || shareCase(l, e) || shareDocument(l, e)
+	}
+	isOfSmallCase := shareCase(l, e) && d.caseSizes[l.reference] <= maxSmallCase
+	return isOfSmallCase || shareDocument(l, e) || shareBirth(l, e) || haveAlikeNames(name, e.written.Name)
 }
 
 // listGone lists the members of a list that its lines no longer want. shared has the entries with a part from elsewhere.
 func listGone(lines, members []*person, shared map[watchlist.EntryID]bool, takenOff *takenoff.Index, isExcerpt bool) (gone []Gone) {
-	hasUnread := slices.ContainsFunc(lines,
-		func(l *person) bool {
-			return isSingle(l) && (l.line.State == listfile.LineRejected || l.line.State == listfile.LineHeld)
-		})
+	doubts := newDoubter(lines)
 	// A file that has nobody of the list is more likely the wrong file.
-	doubtsAbsence := hasUnread || len(filter(members, isSingle)) == len(members)
+	doubtsAbsence := len(filter(members, isSingle)) == len(members)
 	byEntry, byName := map[watchlist.EntryID][]*person{}, groupByName(lines)
 	for _, l := range lines {
 		if l.partner != nil {
@@ -40,12 +103,18 @@ func listGone(lines, members []*person, shared map[watchlist.EntryID]bool, taken
 		seen[id] = true
 		g := Gone{Stored: e.entry, Reason: judgeLines(byEntry[id])}
 		isAbsent := g.Reason == listfile.GoneAbsent
-		switch {
-		case g.Reason == "", isAbsent && isExcerpt:
+		if g.Reason == "" || isAbsent && isExcerpt {
 			continue
-		case shared[id], e.entry.HasLostSource, isAbsent && doubtsAbsence:
+		}
+		if isAbsent {
+			g.Lines = doubts.listLines(e)
+		} else if g.Reason == listfile.GoneUnsure {
+			g.Lines = []int{byEntry[id][0].line.Line}
+		}
+		switch {
+		case shared[id], e.entry.HasLostSource, isAbsent && doubtsAbsence, len(g.Lines) > 0:
 			g.Reason = listfile.GoneUnsure
-		case g.Reason == listfile.GoneClosed && isExcerpt && !isSamePerson(byEntry[id][0], byEntry[id][0].partner):
+		case g.Reason == listfile.GoneClosed && isExcerpt && !isSameWarrant(byEntry[id][0], byEntry[id][0].partner):
 			g.Reason = listfile.GoneUnsure // The entry's own row may be among those that the file lacks.
 		case g.Reason == listfile.GoneClosed && e.entry.Batch == "" && FindTakenOff(takenOff, byEntry[id][0].line) != "":
 			// The row has ended an entry before, and somebody has listed the person again by hand.
@@ -80,13 +149,13 @@ func closeLifted(lines []*person) {
 // name and few rows. Only an imported entry of the line's own case is sure: one that a person has typed, or that belongs to another
 // named list, has somebody else who wants it.
 func listClosedOutside(lines, outside []*person, name string, takenOff *takenoff.Index) []Gone {
-	doubted := map[watchlist.EntryID]bool{}
+	doubted, isChosen := map[watchlist.EntryID]bool{}, name != "" && !listfile.IsProposedName(name)
 	closed := filter(outside, func(e *person) bool {
 		l := e.partner
 		return l != nil && l.line.State == listfile.LineClosed && (!l.ownCase || l.reference == e.reference)
 	})
 	for _, e := range closed {
-		isOfOtherList := e.entry.Source != watchlist.Source{} && (name != "" || e.entry.Source.Format != watchlist.SourceOffice)
+		isOfOtherList := !isUnnamed(e.entry) && (isChosen || e.entry.Source.Format != watchlist.SourceOffice)
 		if isOfOtherList || e.entry.Batch == "" || e.entry.IsPart || e.partner.reference != e.reference {
 			doubted[e.entry.ID] = true
 		}
@@ -99,6 +168,9 @@ func isSamePerson(l, e *person) bool {
 	hasSameDetails := l.name == e.name && l.birth == e.birth && !differInPapers(l, e) && !differInParents(l, e)
 	return hasSameDetails || shareDocument(l, e)
 }
+
+// isSameWarrant reports whether a line is surely about an entry's person, and states no other case.
+func isSameWarrant(l, e *person) bool { return isSamePerson(l, e) && (!l.ownCase || shareCase(l, e)) }
 
 // judgeLines returns the Gone.Reason that the lines of one entry give, or "" if they keep it.
 func judgeLines(lines []*person) string {
@@ -122,13 +194,11 @@ func judgeLines(lines []*person) string {
 func findKind(closed []*person, byName map[string][]*person) watchlist.EndKind {
 	kind := closed[0].line.Ending
 	for _, l := range closed {
-		e := l.partner
-		isSameCase := !l.ownCase || shareCase(l, e)
 		isContradicted := slices.ContainsFunc(byName[l.name], func(other *person) bool {
 			isOtherWarrant := l.ownCase && other.ownCase && l.reference != other.reference
 			return !isOtherWarrant && other.birth == l.birth && other.line.Ending != kind
 		})
-		if !isSamePerson(l, e) || !isSameCase || isContradicted {
+		if !isSameWarrant(l, l.partner) || isContradicted {
 			return ""
 		}
 	}

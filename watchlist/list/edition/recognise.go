@@ -43,9 +43,6 @@ func Summarise(e *watchlist.Entry, parts []watchlist.MergedPart) []*Stored {
 	return all
 }
 
-// minEditionSize is the fewest persons of an earlier import by which a file without a name is known as its next edition.
-const minEditionSize = 3
-
 // Recognise pairs the persons of a file with the entries that have not ended. name is that of the file's list, or "".
 // With isExcerpt, nobody is gone by being absent.
 func Recognise(
@@ -68,10 +65,8 @@ func Recognise(
 	}
 	restoreCases(lines, slices.Concat(live, merged))
 	open := pairSurely(lines, live, merged, source, takenOff)
-	batches := findEarlierEditions(live, source)
-	isMember := func(e *person) bool {
-		return e.entry.Source == source || e.entry.Source == watchlist.Source{} && batches[e.entry.Batch]
-	}
+	standingOf := findStandings(live, source, len(lines))
+	isMember := func(e *person) bool { return standingOf(e) == member }
 	members := filter(live, isMember)
 	pair(lines, members, withinCase(correctionRules))
 	pair(open, members, correctionRules)
@@ -83,60 +78,21 @@ func Recognise(
 	for _, e := range filter(live, func(e *person) bool { return e.entry.IsPart && !isMember(e) }) {
 		shared[e.entry.ID] = true
 	}
-	var doubts map[*person][]*person
-	if name != "" { // A file without a list's name withdraws nobody for being absent.
-		pairAnswered(lines, members, listed)
-		doubts = findDoubts(lines, members, listed)
-	}
-	closeLifted(lines)
-	mergedRows := countMergedRows(lines)
-	isRenumbered := slices.ContainsFunc(members, func(e *person) bool {
-		return !isSingle(e) && e.partner.ownCase && !shareCase(e.partner, e)
-	})
-	namesakes := map[string][]*person{}
-	for _, e := range filter(live, func(e *person) bool { return isSingle(e) && !listed[e.entry.ID] }) {
-		namesakes[e.name+"|"+e.birth] = append(namesakes[e.name+"|"+e.birth], e)
-	}
+	m := newMatcher(lines, members, live, listed, name)
+	m.takenOff, m.shared, m.standingOf, m.isExcerpt = takenOff, shared, standingOf, isExcerpt
 	for _, l := range lines {
-		// A rejected line is not written, but its entry counts for the size of the list.
-		if l.line.State != listfile.LineWanted && l.line.State != listfile.LineRejected {
-			if markTakenOff(l, takenOff); l.partner != nil && name != "" {
-				matches = append(matches, listfile.Match{Line: l.line.Line, Entry: string(l.partner.entry.ID), Relation: "unwritten"})
-			}
-			continue
+		if match := m.match(l); match.Relation != "" {
+			matches = append(matches, match)
 		}
-		m := listfile.Match{Line: l.line.Line}
-		if entries := doubts[l]; len(entries) > 0 {
-			m.Relation, m.Entry, m.Name = listfile.MaybeListed, string(entries[0].entry.ID), entries[0].entry.Name
-			matches = append(matches, m)
-			continue
-		}
-		if e := l.partner; e != nil {
-			m.Entry, m.Revision = string(e.entry.ID), int64(e.entry.Revision)
-			m.Relation = relate(l, e, name, listed[e.entry.ID], isExcerpt)
-			if m.Relation == "edition" && !shared[e.entry.ID] && !isExcerpt {
-				m.MergedRows = mergedRows[l]
-			}
-		}
-		if e := findWarrant(l, namesakes); e != nil {
-			m.Entry, m.Revision = string(e.entry.ID), int64(e.entry.Revision)
-			m.Relation = relate(l, e, name, false, isExcerpt)
-			if m.Relation == "edition" {
-				m.Relation = "listed" // The line does not tell which of the warrants it is.
-			}
-		}
-		if m.Relation != "edition" && m.Relation != "listed" {
-			m = matchTakenOff(m, l, takenOff, isRenumbered)
-		}
-		if m.Relation != "" {
-			matches = append(matches, m)
-		}
+	}
+	for _, e := range filter(live, func(e *person) bool { return isSingle(e) && standingOf(e) == guest && !listed[e.entry.ID] }) {
+		members, shared[e.entry.ID] = append(members, e), true
 	}
 	if name != "" {
 		members = append(members, filter(live, func(e *person) bool { return e.entry.HasLostSource })...)
 	}
 	outside := filter(live, func(e *person) bool { return !listed[e.entry.ID] && (name == "" || !e.entry.HasLostSource) })
-	gone = keepDoubted(listGone(lines, members, shared, takenOff, isExcerpt), doubts)
+	gone = keepDoubted(listGone(lines, members, shared, takenOff, isExcerpt), m.doubts)
 	return matches, append(gone, listClosedOutside(lines, outside, name, takenOff)...)
 }
 
@@ -167,59 +123,6 @@ func pairSurely(lines, live, merged []*person, source watchlist.Source, takenOff
 	return open
 }
 
-// findWarrant returns an entry of the person of a line that has stayed single because it fits several, or nil.
-func findWarrant(l *person, namesakes map[string][]*person) *person {
-	if !isSingle(l) || l.name == "" {
-		return nil
-	}
-	entries := namesakes[l.name+"|"+l.birth]
-	for _, e := range entries[:min(len(entries), maxPerKey)] {
-		isAlike := l.hasBirthday() && !differInPapers(l, e) && !differInParents(l, e)
-		if isAlike || shareDocument(l, e) {
-			return e
-		}
-	}
-	return nil
-}
-
-// markTakenOff returns the withdrawn entry that a line may be about, or "", and makes it the partner of a line without one.
-func markTakenOff(l *person, takenOff *takenoff.Index) watchlist.EntryID {
-	id := FindTakenOff(takenOff, l.line)
-	if id != "" && isSingle(l) {
-		l.partner = &person{entry: &Stored{ID: id}}
-	}
-	return id
-}
-
-// matchTakenOff returns the match of a line that would make a new entry: m, unless its person was taken off the list.
-// Where the file changes the cases of other entries, another reference does not prove another case.
-func matchTakenOff(m listfile.Match, l *person, takenOff *takenoff.Index, isRenumbered bool) listfile.Match {
-	id := markTakenOff(l, takenOff)
-	switch {
-	case id == "":
-		return m
-	case !isRenumbered && takenOff.IsNewCase(makeRow(l.line)):
-		return listfile.Match{Line: m.Line, Entry: string(id), Relation: "new_case"}
-	}
-	return listfile.Match{Line: m.Line, Entry: string(id), Relation: "withdrawn"}
-}
-
-// countMergedRows counts the lines of each merged entry. The count is under the line of its main part, or else under its first.
-func countMergedRows(lines []*person) map[*person]int {
-	rows := map[watchlist.EntryID][]*person{}
-	for _, l := range lines {
-		if e := l.partner; e != nil && (e.entry.IsPart || e.entry.IsMerged) {
-			rows[e.entry.ID] = append(rows[e.entry.ID], l)
-		}
-	}
-	counts := map[*person]int{}
-	for _, some := range rows {
-		at := slices.IndexFunc(some, func(l *person) bool { return l.partner.entry.IsMainPart })
-		counts[some[max(at, 0)]] = len(some)
-	}
-	return counts
-}
-
 // MatchMerged returns a match for each merged entry whose parts all have their line in another service's list.
 func MatchMerged(persons []listfile.Identity, stored []*Stored, format string) (matches []listfile.Match) {
 	lines := map[string]int{}
@@ -244,46 +147,4 @@ func MatchMerged(persons []listfile.Identity, stored []*Stored, format string) (
 		}
 	}
 	return matches
-}
-
-// relate returns the listfile.Match.Relation of a line and its entry. A whole edition may correct the case of its entry. An excerpt
-// may not, because the row of the entry's case may be among those that it lacks.
-func relate(l, e *person, name string, isMember, isExcerpt bool) string {
-	isOfOtherList := name != "" && !isMember && e.entry.Source != watchlist.Source{}
-	isOtherCase := (l.ownCase || isOfOtherList) && l.reference != e.reference
-	mayUpdate := name != "" && (!isExcerpt || !isOtherCase || l.line.Answer == listfile.AbridgeEntryID(string(e.entry.ID)))
-	switch {
-	case isMember && (mayUpdate || shareCase(l, e)):
-		return "edition"
-	case isOtherCase && shareDocument(l, e):
-		return "other_warrant"
-	case isOtherCase:
-		return "other_case"
-	case name != "" && e.entry.Source == watchlist.Source{} && (!l.ownCase || shareCase(l, e)):
-		return "edition" // the entry joins the list
-	}
-	return "listed"
-}
-
-// findEarlierEditions returns the imports without a list's name most of whose persons the file has, under the same cases.
-func findEarlierEditions(live []*person, source watchlist.Source) map[watchlist.BatchID]bool {
-	size, found := map[watchlist.BatchID]int{}, map[watchlist.BatchID]int{}
-	for _, e := range live {
-		if s := e.entry; s.Batch != "" && (s.Source == source || s.Source == watchlist.Source{}) {
-			size[s.Batch]++
-			if l := e.partner; l != nil && (!l.ownCase || shareCase(l, e)) {
-				found[s.Batch]++
-			}
-		}
-	}
-	batches, total := map[watchlist.BatchID]bool{}, 0
-	for batch, n := range found {
-		if 2*n > size[batch] {
-			batches[batch], total = true, total+n
-		}
-	}
-	if source.ID == "" && total < minEditionSize {
-		return nil
-	}
-	return batches
 }

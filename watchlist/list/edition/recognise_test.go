@@ -25,6 +25,7 @@ func parse(text string) (all []listfile.Identity) {
 
 func TestRecognise(t *testing.T) {
 	const man = "Ali Xa,1980-03-04,A0123456,"
+	const four = "Xa,1980,,1;Xb,1981,,2;Xc,1982,,3;Xd,1983,,4"
 	const stays = ";Omar Zy,1970-02-03"
 	for _, c := range []struct{ what, storedAs, stored, name, file, want string }{
 		{"birth corrected", "l", "Ali Xa,1980-03-04", "l", "XA Ali,1981-03-04", "1=a edition"},
@@ -56,6 +57,18 @@ func TestRecognise(t *testing.T) {
 		{"a reference used again", "l", "Ali Xa,1980-03-04,,R1" + stays, "l", "Awa Xo,1990-05-06,,R1" + stays, "2=b edition, a absent"},
 		{"closed", "l", "Ali Xa,1980-03-04", "l", "Ali Xa,1980-03-04,,,closed", "1=a unwritten, a closed"},
 		{"an unread row", "l", "Ali Xa,1980-03-04" + stays, "l", ",,,,rejected" + stays, "2=b edition, a unsure"},
+		{"an unrelated bad row", "l", "Ali Xa,1980-03-04" + stays, "l", "Awa Xo,,,,rejected" + stays, "2=b edition, a absent"},
+		{"his bad row", "l", "Ali Cissokho,1980,,R1" + stays, "l", "Ali Sissoko,,,,rejected" + stays, "2=b edition, a unsure"},
+		{"his passport in a new row", "l", man + stays, "l", "Awa Xo,1990,A0123456" + stays, "2=b edition, a unsure"},
+		{"name and case of another list", "k", "Ali Xa,1980-03-04,,R1", "l", "Ali Xa,1992-11-20,,R1", "1=a maybe_listed"},
+		{"name and case, and no list", "", "Ali Xa,1980-03-04,,R1", "", "Ali Xa,1992-11-20,,R1", "1=a maybe_listed"},
+		{
+			"father and son", "l", "Ali Xa,1960-03-04,,R1", "l", "Ali Xa,1960-03-04,,R1;Ali Xa,1992-11-20,,R1",
+			"1=a edition, 2=a namesake_in_case",
+		},
+		{"a few of an earlier import", "", four, "l #1", "Xa,1980,,1;Ya,1990,,5;Yb,1991,,6;Yc,1992,,7", "1=a listed"},
+		{"half of an earlier import", "", four, "l #1", "Xa,1980,,1;Xb,1981,,2;Ya,1990,,5", "1=a edition, 2=b edition, c absent, d absent"},
+		{"additions", "k #1", four, "l #1", "Xa,1980,,1;Xb,1981,,2;Xc,1982,,3", "1=a edition, 2=b edition, 3=c edition, d unsure"},
 		{"the wrong file", "l", "Ali Xa,1980-03-04", "l", "Awa Xo,1990-05-06", "a unsure"},
 		{"another list's", "k", "Ali Xa,1980-03-04" + stays, "l", "Ali Xa,1980-03-04", "1=a listed"},
 		{"another case", "", "Ali Xa,1980-03-04,,R1", "", "Ali Xa,1980-03-04,,R2", "1=a other_case"},
@@ -93,6 +106,39 @@ func TestRecognise(t *testing.T) {
 		}
 		if strings.Join(got, ", ") != c.want {
 			t.Errorf("%s: %q, want %q", c.what, got, c.want)
+		}
+	}
+}
+
+func TestProposeList(t *testing.T) {
+	makePersons := func(from, to int, prefix string) (rows []string) {
+		for i := from; i < to; i++ {
+			rows = append(rows, fmt.Sprintf("Ali X%c%c,%d-03-04,,%s%d", 'a'+i/26, 'a'+i%26, 1900+i, prefix, i))
+		}
+		return rows
+	}
+	var stored []*Stored
+	for _, id := range parse(strings.Join(makePersons(0, 10, "R"), ";")) {
+		stored = append(stored, &Stored{Identity: id, Source: watchlist.Source{Format: watchlist.SourceOffice, ID: "mbour #1"}})
+	}
+	for _, c := range []struct {
+		what, stem string
+		rows       []string
+		want       string
+	}{
+		{"next month", "x", makePersons(2, 13, "R"), "mbour #1"},
+		{"half are new", "x", makePersons(5, 15, "R"), "mbour #1"},
+		{"much longer", "x", makePersons(0, 90, "R"), "mbour #1"},
+		{"much shorter", "x", makePersons(7, 10, "R"), "mbour #1"},
+		{"most are new, under the same name", "mbour", makePersons(6, 16, "R"), "mbour #1"},
+		{"additions", "mbour", makePersons(10, 12, "R"), "mbour #2"},
+		{"a few of the same persons", "joal", makePersons(6, 16, "R"), "joal #1"},
+		{"a few of them, under the same name", "mbour", makePersons(7, 17, "R"), "mbour #2"},
+		{"a long list with most of them", "joal", makePersons(4, 90, "R"), "joal #1"},
+		{"the same persons in other cases", "joal", makePersons(0, 10, "J"), "joal #1"},
+	} {
+		if got := ProposeList(parse(strings.Join(c.rows, ";")), stored, c.stem); got.Name != c.want || got.Partial {
+			t.Errorf("%s: %+v, want %s", c.what, got, c.want)
 		}
 	}
 }

@@ -114,15 +114,15 @@ func (x vanishedIndex) mayBeRespelt(l, e *person) bool {
 
 // keepDoubted keeps the entries that a question is about from being withdrawn.
 func keepDoubted(gone []Gone, doubts map[*person][]*person) []Gone {
-	isDoubted := map[watchlist.EntryID]bool{}
-	for _, entries := range doubts {
+	lines := map[watchlist.EntryID][]int{}
+	for l, entries := range doubts {
 		for _, e := range entries {
-			isDoubted[e.entry.ID] = true
+			lines[e.entry.ID] = append(lines[e.entry.ID], l.line.Line)
 		}
 	}
 	for i, g := range gone {
-		if isDoubted[g.ID] {
-			gone[i].Reason = listfile.GoneUnsure
+		if some := slices.Sorted(slices.Values(lines[g.ID])); len(some) > 0 {
+			gone[i].Reason, gone[i].Lines = listfile.GoneUnsure, some[:min(len(some), maxGoneLines)]
 		}
 	}
 	return gone

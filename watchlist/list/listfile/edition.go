@@ -85,23 +85,35 @@ func (l *List) ForeignIdentities() (all []Identity) {
 
 // IsExcerpt reports whether the file is known to hold only some of a list's persons, so that nobody is gone by being absent.
 func (l *List) IsExcerpt() bool {
-	return l.isExport || slices.ContainsFunc(l.Columns, func(c roster.Column) bool { return isReasonColumn(c.Header) })
+	return l.isExport || l.isPartial || slices.ContainsFunc(l.Columns, func(c roster.Column) bool { return isReasonColumn(c.Header) })
 }
 
 // Match is the entry that a node has recognised for a line. It is the contract's ListMatch.
 type Match struct {
 	Entry string
-	Line  int
+	// KeepsList tells that the line updates an entry of another list, where it stays.
+	KeepsList bool
+	Line      int
 	// MergedRows is set on one line of a merged entry whose rows are all in the file, and counts them.
 	MergedRows int
-	// Name is the entry's, with MaybeListed.
+	// Name is the entry's, unless that has ended.
 	Name string
 	// Relation is "edition" where the line may update the entry, "listed" where it may not, "withdrawn", or "merged" where the match
 	// only brings MergedRows. A line of another case is "other_warrant" if it has a document of the entry, "other_case" if it has
 	// not, and "new_case" if the entry was withdrawn. A closed or held line of a named list is "unwritten", and its entry only tags
-	// the answers about it. See also MaybeListed.
+	// the answers about it. See also MaybeListed and NamesakeInCase.
 	Relation string
 	Revision int64
+}
+
+// NamesakeInCase is the Match.Relation of a new row with the name and the case of an entry that has its own row in the file.
+const NamesakeInCase = "namesake_in_case"
+
+// matchWarnings has the warnings about a new row, by its Match.Relation.
+var matchWarnings = map[string]string{
+	"other_case":   "another entry has this name and birth under another case: " + offerOfLink,
+	"new_case":     "an entry of this name was withdrawn under another case: check that this row is a new warrant",
+	NamesakeInCase: "another row has this name and case, and is listed already: if they are one person, delete one of the two",
 }
 
 // ApplyMatches turns the records of recognised persons into updates, or holds them.
@@ -118,15 +130,8 @@ func (l *List) ApplyMatches(matches []Match) {
 	for _, r := range l.Records {
 		m, s := byLine[r.Line], l.StepAt(r.Line)
 		switch m.Relation {
-		case "other_case":
-			l.Warnings = append(l.Warnings, Problem{
-				Line: r.Line, Code: m.Relation, Detail: "entry " + m.Entry + " has this name and birth under another case: " + offerOfLink,
-			})
-		case "new_case":
-			l.Warnings = append(l.Warnings, Problem{
-				Line: r.Line, Code: m.Relation,
-				Detail: "entry " + m.Entry + " of this name was withdrawn under another case: check that this row is a new warrant",
-			})
+		case "other_case", "new_case", NamesakeInCase:
+			l.Warnings = append(l.Warnings, Problem{Line: r.Line, Code: m.Relation, Detail: matchWarnings[m.Relation]})
 		case MaybeListed:
 			l.askOfVanished(s, m)
 		case "withdrawn":
@@ -138,6 +143,9 @@ func (l *List) ApplyMatches(matches []Match) {
 			r.Entry.ID = watchlist.EntryID(m.Entry)
 			r.Update = updates.makeUpdate(s)
 			r.Update.Revision, r.Update.CompareOnly = m.Revision, !s.staysOnList
+			if m.KeepsList {
+				r.Entry.Source = watchlist.Source{}
+			}
 		}
 		if s.state.isHeld() {
 			l.heldNames[makeNameKey(IdentityOf(s.Person).Name)] = true

@@ -1,6 +1,6 @@
 package listfile
 
-import "slices"
+import "vigie/watchlist"
 
 // The reasons why an entry is gone. An entry of another service's list has none, unless it is GoneUnsure.
 const (
@@ -14,10 +14,15 @@ const (
 
 // Departure is an entry for which a node has found no row that wants its person.
 type Departure struct {
-	Name, Reason string
+	Entry  watchlist.EntryID `json:"entry"`
+	Reason string            `json:"reason,omitempty"`
+	Kind   watchlist.EndKind `json:"kind,omitempty"`
+	Name   string            `json:"-"`
 	// IsStated tells that the person's own row says that the search is over, so that the import ends the entry unasked. Any other
 	// departure may be a slip: a file that was cut short, or an answer that was only meant to leave rows out.
-	IsStated bool
+	IsStated bool `json:"-"`
+	// IsWithdrawn tells that the import has ended the entry.
+	IsWithdrawn bool `json:"-"`
 }
 
 // Withdrawal says how many entries an edition withdraws. It is the contract's WithdrawalPlan.
@@ -32,16 +37,11 @@ type Withdrawal struct {
 func NeedsConfirmation(gone, listSize int) bool { return gone > 2 && 5*gone > listSize }
 
 // DecideGone has the last word on who is withdrawn, after ApplyMatches. It makes an absence GoneUnsure while a row that is not
-// written may be that person under other details. refused are the lines that the node has rejected.
-func (l *List) DecideGone(departures []Departure, refused []int) Withdrawal {
-	refused = slices.Sorted(slices.Values(refused))
+// written may be that person under other details.
+func (l *List) DecideGone(departures []Departure) Withdrawal {
 	w := Withdrawal{ListSize: len(departures)}
-	hasRefusedPerson := false
 	merelyDeclined := map[string]bool{}
 	for _, s := range l.Plan {
-		if _, isRefused := slices.BinarySearch(refused, s.Line); isRefused && s.state == stateNew {
-			hasRefusedPerson = true
-		}
 		if s.state == stateDeclined && !s.saysOver && s.ending == "" {
 			merelyDeclined[makeNameKey(IdentityOf(s.Person).Name)] = true
 		}
@@ -52,7 +52,7 @@ func (l *List) DecideGone(departures []Departure, refused []int) Withdrawal {
 	for i, d := range departures {
 		name := makeNameKey(d.Name)
 		departures[i].IsStated = d.Reason == GoneClosed && !merelyDeclined[name]
-		mayHaveRow := hasRefusedPerson || l.heldNames[name] || l.unchosenNames[name]
+		mayHaveRow := l.heldNames[name] || l.unchosenNames[name]
 		if d.Reason == GoneAbsent && mayHaveRow {
 			departures[i].Reason = GoneUnsure
 		} else if d.Reason != GoneUnsure {

@@ -10,14 +10,11 @@ import (
 func TestDecideGone(t *testing.T) {
 	for _, c := range []struct {
 		staying, absent int
-		refused         []int
 		want            Withdrawal
 	}{
-		{0, 2, nil, Withdrawal{2, 2, false}},
-		{11, 3, nil, Withdrawal{3, 14, true}},
-		{12, 3, nil, Withdrawal{3, 15, false}},
-		{2, 8, []int{2}, Withdrawal{8, 10, true}}, // A refused update is nobody else.
-		{2, 8, []int{20}, Withdrawal{0, 10, false}},
+		{0, 2, Withdrawal{2, 2, false}},
+		{11, 3, Withdrawal{3, 14, true}},
+		{12, 3, Withdrawal{3, 15, false}},
 	} {
 		list := readEntries(t, makeTable("Dossier", slices.Repeat([]string{"D"}, 20)...), withCase())
 		var matches []Match
@@ -25,7 +22,7 @@ func TestDecideGone(t *testing.T) {
 			matches = append(matches, Match{Line: i + 2, Entry: string(makeID(i)), Relation: "edition"})
 		}
 		list.ApplyMatches(matches)
-		if got := list.DecideGone(slices.Repeat([]Departure{{Name: "Awa XO", Reason: GoneAbsent}}, c.absent), c.refused); got != c.want {
+		if got := list.DecideGone(slices.Repeat([]Departure{{Name: "Awa XO", Reason: GoneAbsent}}, c.absent)); got != c.want {
 			t.Errorf("%+v: %+v", c, got)
 		}
 	}
@@ -35,7 +32,7 @@ func TestAPersonWhomAFilterLeavesOutIsNotGone(t *testing.T) {
 	opt := withCase()
 	opt.Only, opt.Columns = []string{"a"}, map[string]roster.Field{"4": "person_id"}
 	departures := []Departure{{Name: "Omar XALB", Reason: GoneAbsent}, {Name: "Awa XO", Reason: GoneAbsent}}
-	readEntries(t, makeTable("Xyz", "a", "b"), opt).DecideGone(departures, nil)
+	readEntries(t, makeTable("Xyz", "a", "b"), opt).DecideGone(departures)
 	if departures[0].Reason != GoneUnsure || departures[1].Reason != GoneAbsent {
 		t.Error(departures)
 	}

@@ -33,6 +33,8 @@ type Options struct {
 	Wanted map[string]bool
 	// Source names the office's list of which the file is an edition, or is "".
 	Source string
+	// Partial tells that the file holds only some persons of its list, such as additions.
+	Partial bool
 	// FileName is read like a title, or is "".
 	FileName string
 }
@@ -83,6 +85,9 @@ type List struct {
 	// unread has the numbers and births that no search compares. repeatedNames is the result of findRepeatedNames.
 	unread        unreadValues
 	repeatedNames *Hold
+	// source and isPartial are those of the Options.
+	source    string
+	isPartial bool
 	// fileDigest ties the answer for a kind of question to a table.
 	fileDigest string
 	// partSheets has the sheet of each run of lines; see RowOf.
@@ -112,6 +117,7 @@ func ReadEntries(file []byte, opt Options) (*List, error) {
 func readEntryList(file []byte, opt Options) (*List, error) {
 	opt.Kind = roster.Entries
 	list := &List{Problems: []Problem{}, answers: map[string]bool{}, holds: map[string]*Hold{}}
+	list.source, list.isPartial = NameList(opt.Source), opt.Partial
 	for text, isWanted := range opt.Wanted {
 		earlier, isTwice := list.answers[makeHoldID(text)]
 		list.answers[makeHoldID(text)] = isWanted && (earlier || !isTwice)

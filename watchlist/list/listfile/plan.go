@@ -79,8 +79,8 @@ type Hold struct {
 	Text   string `json:"text,omitempty"`
 	Detail string `json:"detail"`
 	Lines  []int  `json:"lines"`
-	// With the code MaybeListed, Entry and EntryName are of the entry that an answer to ID updates. An answer to OtherID lists the row as
-	// somebody else.
+	// Entry and EntryName are of the entry in question. With the code MaybeListed, an answer to ID updates it, and one to OtherID lists
+	// the row as somebody else.
 	Entry     string `json:"entry_id,omitempty"`
 	EntryName string `json:"entry_name,omitempty"`
 	OtherID   string `json:"other_id,omitempty"`

@@ -6,6 +6,7 @@ import (
 	"strings"
 	"time"
 
+	"vigie/internal/lazyregexp"
 	"vigie/watchlist"
 	"vigie/watchlist/cell"
 	"vigie/watchlist/country"
@@ -56,6 +57,9 @@ type Problem struct {
 func (p Problem) Error() string {
 	return roster.Problem{Line: p.Line, Column: p.Field, Detail: p.Detail}.Error()
 }
+
+// EntryIDPattern finds the ids of entries in a detail, for which people are shown the names.
+var EntryIDPattern = lazyregexp.New(`\b[A-Z]{1,3}-[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}\b`)
 
 // placeholder stands for the id that the node will give, so that the entry's own
 // rules can be checked before anything is sent.

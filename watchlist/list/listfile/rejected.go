@@ -1,6 +1,7 @@
 package listfile
 
 import (
+	"cmp"
 	"slices"
 	"strconv"
 	"strings"
@@ -44,7 +45,7 @@ func (l *List) RejectedRows(problems []Problem) ([]byte, error) {
 		// The cells of a row that has too many stand behind the reason, where they shift nothing.
 		for part := range row.AllRows() {
 			cells := append(slices.Clone(part.Cells), make([]string, max(0, len(headers)-len(part.Cells)))...)
-			cells = slices.Insert(cells, len(headers), strconv.Itoa(RowOf(part.Line)), strings.Join(reasons[row.Line], "\n"))
+			cells = slices.Insert(cells, len(headers), l.formatOrigin(part.Line), strings.Join(reasons[row.Line], "\n"))
 			rows = append(rows, sheet.Row{Cells: cells, Pictures: part.Pictures})
 		}
 	}
@@ -52,6 +53,40 @@ func (l *List) RejectedRows(problems []Problem) ([]byte, error) {
 		return nil, nil
 	}
 	return sheet.WriteXLSX(rows)
+}
+
+// originSeparator stands between the row and the list in the column that says where a rejected row comes from.
+const originSeparator = " · "
+
+// formatOrigin says where a rejected row comes from. Its person is not listed yet, so nothing else would tell its list.
+func (l *List) formatOrigin(line int) string {
+	return strings.TrimSuffix(strconv.Itoa(RowOf(line))+originSeparator+l.source, originSeparator)
+}
+
+// readOrigins returns the list and the rows from which a file of rejected rows comes.
+func (l *List) readOrigins() (source string, rows map[int]bool) {
+	rows = map[int]bool{}
+	note := func(headers, cells []string) {
+		for i, text := range cells[:min(len(cells), len(headers))] {
+			if !isReasonColumn(headers[i]) {
+				continue
+			}
+			number, list, _ := strings.Cut(text, originSeparator)
+			if row, err := strconv.Atoi(number); err == nil {
+				source, rows[row] = cmp.Or(list, source), true
+			}
+		}
+	}
+	if l.exported != nil {
+		for _, row := range l.exported.Body {
+			note(l.exported.Headers, row.Cells)
+		}
+	} else if l.IsExcerpt() {
+		for i := range l.rows {
+			note(l.rows[i].Headers(), l.rows[i].Cells)
+		}
+	}
+	return source, rows
 }
 
 // addOrderHints notes the order of day and month in the headers: the rejected rows alone may not show it.

@@ -37,16 +37,23 @@ type SourceSettings struct {
 	Sheets        []string
 	// SheetsDigest stands for the sheets among which Sheets or AllSheets chose.
 	SheetsDigest string
-	Values       map[string]string
+	// Unfinished is what the list's imports have left to decide; see ReadUnfinished.
+	Unfinished string
+	Values     map[string]string
 }
 
 // Edition is a file that was read with what its source remembers.
 type Edition struct {
 	*List
+	// Name is that of the list, or ListOfIDs. Proposal is zero unless the node has chosen the list. OpenEdition sets both.
+	Name     string
+	Proposal Proposal
 	// Recalled are the remembered settings that were used.
 	Recalled SourceSettings
 	// options are those that were given, with Recalled.
 	options Options
+	// remembered is all that the list remembers.
+	remembered SourceSettings
 }
 
 // ReadEdition is ReadEntries with remembered settings for what the options leave open.
@@ -88,6 +95,7 @@ func ReadEdition(file []byte, opt Options, remembered SourceSettings) (*Edition,
 // recall returns the remembered settings that still hold and that the options do not replace.
 func recall(s SourceSettings, opt *Options) SourceSettings {
 	s.Set, s.Columns, s.Values = dropGiven(s.Set, opt.Set), dropGiven(s.Columns, opt.Columns), dropGiven(s.Values, opt.Values)
+	s.Unfinished = ""
 	end, err := time.Parse(time.RFC3339, s.Set["expires_at"])
 	if err != nil || end.Before(opt.Today.Add(EndNotice)) {
 		delete(s.Set, "expires_at")

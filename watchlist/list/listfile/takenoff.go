@@ -22,8 +22,8 @@ func (l *List) askOfWithdrawn(s *Step, r *Record, earlier watchlist.EntryID) {
 	if _, hasCommonAnswer := l.answers[codeWithdrawn]; hasCommonAnswer && !hasOwnAnswer {
 		id = codeWithdrawn
 	}
-	detail := "entry " + string(earlier) + ", of this person or of somebody similar, has been withdrawn"
-	l.ask(s, Hold{ID: id, Code: codeWithdrawn, Detail: detail}, false)
+	const detail = "an entry of this person, or of somebody similar, has been withdrawn"
+	l.ask(s, Hold{ID: id, Code: codeWithdrawn, Detail: detail, Entry: string(earlier)}, false)
 	if s.state == stateNew {
 		// The id that follows from file and line may be that of the withdrawn entry.
 		r.Entry.ID = watchlist.NewEntryID(earlier.Origin(), uuid.Must(uuid.NewV7()).String())

@@ -8,7 +8,7 @@ import (
 	"strings"
 )
 
-// MaybeListed is the Match.Relation of a new row that may be the person of an entry which the file no longer has, and the code of the
+// MaybeListed is the Match.Relation of a new row that may be the person of an entry which has no row in the file, and the code of the
 // question about it.
 const MaybeListed = "maybe_listed"
 
@@ -37,7 +37,7 @@ func (l *List) askOfVanished(s *Step, m Match) {
 	l.ask(s, Hold{
 		ID: answerSame + "-" + row + "-" + AbridgeEntryID(m.Entry), OtherID: AnswerOther + "-" + row,
 		Code: MaybeListed, Entry: m.Entry, EntryName: m.Name,
-		Detail: "this may be the person of entry " + m.Entry + ", which the file no longer has, or somebody else such as a twin",
+		Detail: "this may be a listed person who has no row of their own in the file, or somebody else such as a twin",
 	}, false)
 }
 

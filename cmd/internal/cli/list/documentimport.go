@@ -87,7 +87,7 @@ func (d *documentImport) open(path string) (*listfile.List, error) {
 	if err != nil {
 		return nil, err
 	}
-	b, err := readListFile(path)
+	b, err := readListFile(d.env, path)
 	if err != nil {
 		return nil, err
 	}
@@ -178,7 +178,7 @@ func (d *documentImport) print(stopped error) error {
 	r := d.report
 	return d.env.Emit(r, func(w io.Writer) {
 		r.Reading.write(w)
-		writeFindings(w, r.Lines, r.Good, r.Problems, r.Warnings)
+		writeFindings(w, r.Lines, r.Good, r.Problems, r.Warnings, listfile.Problem.Error)
 		switch {
 		case r.DryRun:
 			cli.Row(w, "Dry run: nothing was sent.")

@@ -27,13 +27,13 @@ func ImportCmd(env *cli.Env) *cobra.Command {
 'vigie import file' reads a list as it is. The other commands need a mapping, or Vigie's own
 format.
 
-You can interrupt an import at any time (Ctrl-C, a broken link). A journal beside the input
-file remembers the batch and the progress. Run the same command again to continue: nothing
-is written twice. 'vigie import undo BATCH' undoes an import.`,
+You can interrupt an import at any time (Ctrl-C, a broken link). A journal remembers the batch
+and the progress, beside the input or else in ~/.local/state/vigie. Run the same command again
+to continue: nothing is written twice. 'vigie import undo BATCH' undoes an import.`,
 		importFileCmd(env),
 		importFormatCmd(env, "csv", "Import a table; --mapping says what its columns mean"),
 		importFormatCmd(env, "jsonl", "Import JSON lines, each an entry as 'vigie entry example' shows, with \"photos\": [\"a.jpg\"]"),
-		importUndoCmd(env), importMappingCmd(env))
+		importFinishCmd(env), importUndoCmd(env), importMappingCmd(env))
 	return cmd
 }
 
@@ -169,11 +169,13 @@ type importRun struct {
 	// asksNode tells that a dry run has the node check the lines.
 	asksNode bool
 	// bySource tells that lines find their entries without the journal, so that a newer file under the same name enters nobody twice.
-	// isEdition tells that the file belongs to a named list.
+	// isEdition tells that the file belongs to an office's or another service's list.
 	bySource, isEdition bool
 	// list is nil for a file with a mapping. results has what the node said of each line.
 	list    *listfile.List
 	results map[int]client.ImportResult
+	// names has the names of the entries of which the results speak, by id.
+	names map[string]string
 	// finish, if set, runs after the lines are written and before the report is printed.
 	finish func() error
 	report importReport
@@ -202,7 +204,7 @@ type importReport struct {
 
 func newImport(env *cli.Env, path string, f importFlags) (im *importRun, err error) {
 	im = &importRun{env: env, flags: f, path: path, refused: map[int]bool{}, report: importReport{DryRun: f.dryRun}}
-	im.results = map[int]client.ImportResult{}
+	im.results, im.names = map[int]client.ImportResult{}, map[string]string{}
 	if err = im.openInput(); err == nil && f.photos != "" {
 		im.photos, err = openPhotos(f.photos)
 	}
@@ -277,14 +279,14 @@ func explainImport(err error, begun bool, problems []listfile.Problem) error {
 }
 
 // writeFindings prints the problems and warnings of an import, and then their count.
-func writeFindings(w io.Writer, lines, good int, problems, warnings []listfile.Problem) {
+func writeFindings(w io.Writer, lines, good int, problems, warnings []listfile.Problem, describe func(listfile.Problem) string) {
 	for _, x := range problems {
 		if x.Code != listfile.CodeHeld { // the plan asks each question once
-			cli.Row(w, x.Error())
+			cli.Row(w, describe(x))
 		}
 	}
 	for _, x := range warnings {
-		cli.Row(w, "WARNING: "+x.Error())
+		cli.Row(w, "WARNING: "+describe(x))
 	}
 	cli.Rowf(w, "%d lines, %d good, %d problems.", lines, good, len(problems))
 }
@@ -317,8 +319,9 @@ func (im *importRun) print(stopped error) error {
 	return im.env.Emit(r, func(w io.Writer) {
 		if r.Reading.write(w); r.Plan != nil {
 			r.Plan.writeSteps(w, r.DryRun)
+			r.Plan.writeGone(w)
 		}
-		writeFindings(w, r.Lines, r.Good, r.Problems, r.Warnings)
+		writeFindings(w, r.Lines, r.Good, im.report.Problems, im.report.Warnings, im.describeFinding)
 		if r.Plan != nil {
 			r.Plan.writeSummary(w, r.Problems)
 		}
@@ -339,6 +342,9 @@ func (im *importRun) print(stopped error) error {
 		}
 		r.Alerts.Write(w)
 		r.Reading.writeRemedies(w, r.Problems)
+		if r.Plan != nil && r.Plan.Unfinished {
+			cli.Row(w, "The list is NOT FINISHED: what is left to decide is a task until then. See 'vigie import finish'.")
+		}
 		if stopped != nil {
 			cli.Row(w, "STOPPED before the end.")
 		}

@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"net/http"
-	"slices"
 
 	"vigie/api/client"
 	"vigie/cmd/internal/cli"
@@ -16,16 +15,11 @@ import (
 // recognise connects the list with the entries that its persons have already, and notes who is gone.
 func (im *importRun) recognise(ctx context.Context, source string) error {
 	plan := im.report.Plan
-	if plan.hasSource = source != "" || im.list.SourceFormat() != ""; im.list.SourceFormat() != "" {
+	if im.list.SourceFormat() != "" {
 		im.bySource = true
 		return im.linkImported(ctx)
 	}
-	req := client.RecognitionRequest{Source: source, Excerpt: im.list.IsExcerpt()}
-	req.Persons = slices.Grow(req.Persons, len(im.list.Plan))
-	for _, id := range im.list.Identities() {
-		req.Persons = append(req.Persons, client.ListedPerson(id))
-	}
-	known, err := im.askRecognition(ctx, req)
+	known, err := im.askRecognition(ctx, client.RecognitionRequest{Source: source, Excerpt: im.list.IsExcerpt()}, im.list.Identities())
 	switch {
 	case err != nil:
 		return err
@@ -43,7 +37,12 @@ func (im *importRun) recognise(ctx context.Context, source string) error {
 	return nil
 }
 
-func (im *importRun) askRecognition(ctx context.Context, req client.RecognitionRequest) (*client.Recognition, error) {
+func (im *importRun) askRecognition(
+	ctx context.Context, req client.RecognitionRequest, persons []listfile.Identity,
+) (*client.Recognition, error) {
+	for _, id := range persons {
+		req.Persons = append(req.Persons, client.ListedPerson(id))
+	}
 	return cli.Retry[client.Recognition](ctx, func() (*http.Response, error) { return im.env.Client().RecognisePersons(ctx, req) })
 }
 
@@ -58,6 +57,7 @@ func (im *importRun) applyMatches(known *client.Recognition) {
 // linkImported is recognise for another service's list, whose persons have ids.
 func (im *importRun) linkImported(ctx context.Context) error {
 	var earlier []listfile.Imported
+	names := map[string]string{}
 	params := &client.ListEntriesParams{Source: client.ListEntriesParamsSource(im.list.SourceFormat()), Limit: 500}
 	for more := true; more; more = params.Cursor != "" {
 		page, err := cli.Answer[client.EntryList](im.env.Client().ListEntries(ctx, params))
@@ -66,14 +66,13 @@ func (im *importRun) linkImported(ctx context.Context) error {
 		}
 		for _, e := range page.Items {
 			earlier = append(earlier, toImported(e.Id, e.Source))
+			if len(e.Names) > 0 {
+				names[e.Id] = e.Names[0].Full
+			}
 		}
 		params.Cursor = page.Next
 	}
-	req := client.RecognitionRequest{Format: im.list.SourceFormat()}
-	for _, id := range im.list.ForeignIdentities() {
-		req.Persons = append(req.Persons, client.ListedPerson(id))
-	}
-	known, err := im.askRecognition(ctx, req)
+	known, err := im.askRecognition(ctx, client.RecognitionRequest{Format: im.list.SourceFormat()}, im.list.ForeignIdentities())
 	if err != nil {
 		return err
 	}
@@ -84,6 +83,7 @@ func (im *importRun) linkImported(ctx context.Context) error {
 	im.applyMatches(known)
 	for _, e := range im.report.Reading.Gone {
 		gone := client.GoneEntry{EntryId: string(e.Entry), Source: toEntrySource(e.Source), Reason: e.Reason(), Merged: e.IsShared}
+		gone.Name = names[gone.EntryId]
 		if gone.OtherWarrants, err = fetchOtherWarrants(ctx, im.env, gone.EntryId); err != nil {
 			return err
 		}

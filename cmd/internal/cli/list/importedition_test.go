@@ -192,12 +192,12 @@ func TestEditionKeepsHandEditsAndTellsTwinsApart(t *testing.T) {
 	t.Parallel()
 	o, row := newListOffice(t), "Ali XARR;1960-01-13;A01937461;D-0;"
 	o.OK(o.makeEdition("mbour", row, "Assane XOL;1988-06-15;;PV3;")...)
-	id, brother := o.findActive("Ali XARR"), o.findActive("Assane XOL")
+	id := o.findActive("Ali XARR")
 	o.OK("entry", "edit", id, "--set", `names=[{"kind":"primary","full":"Ali XARR"},{"kind":"alias","full":"Baye Zal"}]`,
 		"--set", `documents=[{"type":"passport","number":"A01937461"},{"type":"identity_card","number":"1751198401238"}]`)
 	next := o.makeEdition("mbour", row, "Ousseynou XOL;1988-06-15;;PV3;")
 	_, other := o.askOfVanished(next)
-	o.Has(o.OK(append(next, "--wanted", other[0])...), "1 added", "1 gone", brother)
+	o.Has(o.OK(append(next, "--wanted", other[0])...), "1 added", "1 gone", "Assane XOL 1988-06-15 (withdrawn)")
 	o.Has(o.OK("entry", "show", id), "Baye Zal", "1751198401238")
 
 	path := o.WriteFile("list", "Prénoms et nom;Né le;Pirogue;Plaque;Téléphone\nAwa XUM;1985-06-17;Teranga;DK 4471 AB;+221765550192")

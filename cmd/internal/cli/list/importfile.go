@@ -4,14 +4,13 @@ import (
 	"context"
 	"encoding/json"
 	"fmt"
-	"os"
-	"path/filepath"
 	"slices"
 	"strings"
 	"time"
 
 	"github.com/spf13/cobra"
 
+	"vigie/api/client"
 	"vigie/cmd/internal/cli"
 	"vigie/internal/hint"
 	"vigie/watchlist/cell"
@@ -36,7 +35,8 @@ func (f *readFlags) add(cmd *cobra.Command, keys []string) {
 	fl.StringVar(&f.dates, "dates", "", "day-first or month-first, if the file's dates could be either; or a layout such as 02/01/2006")
 	fl.StringArrayVar(&f.sheets, "sheet", nil, "the sheet to read, if several sheets contain a list; may be repeated")
 	fl.BoolVar(&f.allSheets, "all-sheets", false, "read every sheet that contains a list")
-	fl.StringVar(&f.rejects, "rejects", "", "where to write the rejected rows (default: beside the list; in a dry run, nowhere)")
+	fl.StringVar(&f.rejects, "rejects", "",
+		"where to write the rejected rows (default: beside the list, or else here; in a dry run, nowhere)")
 }
 
 // parsePairs reads the values of a flag of the form KEY=VALUE.
@@ -86,14 +86,6 @@ func (f *readFlags) nameSheets() string {
 	return cell.Fold(strings.Join(f.sheets, "/"))
 }
 
-// readListFile reads a list into memory, and refuses one that is too large before doing so.
-func readListFile(path string) ([]byte, error) {
-	if st, err := os.Stat(path); err == nil && st.Size() > sheet.MaxFileBytes {
-		return nil, explainTooLarge(path)
-	}
-	return os.ReadFile(path)
-}
-
 func explainTooLarge(path string) error {
 	return fmt.Errorf("%s has more than %d MiB: split it, and keep photos in a folder", path, sheet.MaxFileBytes>>20)
 }
@@ -128,7 +120,7 @@ func importFileCmd(env *cli.Env) *cobra.Command {
 	var f importFlags
 	var read readFlags
 	var only, wanted, notWanted []string
-	all, source := false, ""
+	all, partial, source := false, false, ""
 	cmd := &cobra.Command{
 		Use: "file LIST", Short: "Import a list as it is: a spreadsheet, a text, " +
 			"or another service's file", Args: cli.ExactArgs(1, "a file"),
@@ -141,9 +133,11 @@ the facts.
 about a wanted person, the row stays pending and the exit status is 3. Answer with --wanted
 or --not-wanted.
 
-With --source NAME, next month's file updates the entries of this file, and the plan shows
-who has left the list. Vigie remembers the flags and answers, so next month you need only
-the file and the name. A row that says that its person is no longer wanted ends the entry.
+Each file is an edition of a list, which Vigie recognises by its persons or else names itself;
+--source NAME chooses another. Next month's file updates the entries of this one, with the
+same flags and answers, and the plan shows who has left the list. A row that says that its
+person is no longer wanted ends the entry. Whatever is left to decide is a task until then:
+see 'vigie import finish'.
 
 Photos come from the workbook itself, or from --photos: by a column that names them, or by
 files that are named after the case or the document number.
@@ -156,7 +150,7 @@ A file of 'vigie export' is read exactly as it is, with its photos. Its entries 
 ids, so a corrected export updates them.
 
 Rejected rows are written to LIST.rejected.xlsx with their reasons; correct and import that
-file.`,
+file. LIST may be a pipe, or - for the standard input.`,
 		Example: "  vigie import file list.xlsx --set category=smuggler --set action=locate --set legal_basis='warrant 12/2026' \\\n" +
 			"    --set offence='smuggling of migrants' --set expires_at=2029-12-31 --dry-run",
 		RunE: func(cmd *cobra.Command, args []string) error {
@@ -165,6 +159,7 @@ file.`,
 				return err
 			}
 			opt.Only, opt.All, opt.Source, opt.Wanted = only, all, strings.TrimSpace(source), map[string]bool{}
+			opt.Partial = partial
 			for _, id := range slices.Concat(wanted, notWanted) {
 				opt.Wanted[id] = !slices.Contains(notWanted, id)
 			}
@@ -176,11 +171,12 @@ file.`,
 			return im.importList(cmd.Context(), opt, &read)
 		},
 	}
-	cmd.Flags().StringVar(&source, "source", "", "the name of the list; use the same name for each new edition")
+	cmd.Flags().StringVar(&source, "source", "", "the name of the list (default: the list that has the file's persons, or a new one)")
+	cmd.Flags().BoolVar(&partial, "partial", false, "the file holds only additions or corrections, so nobody is gone by being absent")
 	cmd.Flags().BoolVar(&f.withdrawGone, "withdraw-gone", false,
 		"also withdraw the persons whom the new edition lacks, or whom an answer leaves out")
 	cmd.Flags().IntVar(&f.confirmGone, "confirm-gone", 0, "allow up to this many withdrawals, when more than a fifth of the list is gone")
-	cmd.Flags().BoolVar(&f.forget, "forget", false, "read the file without the flags and answers that --source remembers, and replace them")
+	cmd.Flags().BoolVar(&f.forget, "forget", false, "read the file without the flags and answers that its list remembers, and replace them")
 	addYesFlag(cmd, &f.yes)
 	cmd.Flags().StringArrayVar(&wanted, "wanted", nil, "answer a question of the plan (give its id or its text): these persons are wanted")
 	cmd.Flags().StringArrayVar(&notWanted, "not-wanted", nil,
@@ -197,23 +193,29 @@ file.`,
 
 // importList reads a list, makes its plan, and carries it out unless this is a dry run.
 func (im *importRun) importList(ctx context.Context, opt listfile.Options, read *readFlags) error {
-	opt.Photos, opt.FileName, opt.Done = im.photos.index, filepath.Base(im.path), ctx.Done()
+	opt.Photos, opt.FileName, opt.Done = im.photos.index, im.fileName(), ctx.Done()
 	edition, err := im.readEdition(ctx, opt)
 	if err != nil {
 		return err
 	}
 	list := edition.List
-	if im.flags.withdrawGone && opt.Source == "" && list.SourceFormat() == "" {
-		return cli.Usagef("--withdraw-gone needs --source NAME, which says of which list the file is an edition")
+	source := edition.Name
+	if source == listfile.ListOfIDs {
+		source = ""
+	}
+	if im.flags.withdrawGone && source == "" && list.SourceFormat() == "" {
+		return cli.Usagef("--withdraw-gone: an export is no edition of a list, so nobody is gone from it; leave the flag out")
 	}
 	// Answers to questions are left out: giving them goes on with the same batch.
 	settings, err := json.Marshal([]any{opt.Set, opt.Columns})
 	if err != nil {
 		return err
 	}
-	im.mapSum, im.sheet, im.asksNode = DigestInput(append(settings, listfile.NameList(opt.Source)...)), read.nameSheets(), true
-	im.list, im.isEdition, im.report.Reading, im.report.Plan = list, opt.Source != "", newReading(list), &plan{}
-	if err := im.recognise(ctx, opt.Source); err != nil {
+	im.mapSum, im.sheet, im.asksNode = DigestInput(append(settings, source...)), read.nameSheets(), true
+	im.isEdition = source != "" || list.SourceFormat() != ""
+	im.list, im.report.Reading, im.report.Plan = list, newReading(list), &plan{}
+	im.report.Reading.List, im.report.Reading.Proposal = source, client.ListProposal(edition.Proposal)
+	if err := im.recognise(ctx, source); err != nil {
 		return err
 	}
 	im.report.Reading.Remembered = describeSettings(&edition.Recalled)
@@ -221,10 +223,10 @@ func (im *importRun) importList(ctx context.Context, opt listfile.Options, read 
 	im.confirmGone()
 	im.report.Lines, im.report.Problems, im.report.Warnings = list.Lines, list.Problems, list.Warnings
 	im.finish = func() error {
-		if err := im.settleGone(ctx); err != nil {
+		err := im.settleGone(ctx)
+		if im.rememberSettings(ctx, edition); err != nil {
 			return err
 		}
-		im.rememberSettings(ctx, edition, opt.Source)
 		// A line whose photo the node refused is written without it.
 		rejected := slices.DeleteFunc(slices.Clone(im.report.Problems), func(p listfile.Problem) bool {
 			return strings.HasPrefix(p.Field, "photo ") && !im.refused[p.Line] || isHeld(p)

@@ -4,15 +4,14 @@ import (
 	"cmp"
 	"context"
 	"fmt"
-	"maps"
 	"net/http"
-	"path/filepath"
 	"slices"
 	"strconv"
 
 	"vigie/api/client"
 	"vigie/cmd/internal/cli"
 	"vigie/internal/hint"
+	"vigie/watchlist"
 	"vigie/watchlist/list/listfile"
 )
 
@@ -36,26 +35,34 @@ func (g *goneEntry) explain() string {
 	case g.Withdrawn:
 		return "withdrawn"
 	case g.Returned:
-		return "came back after a restore without its list, so it stays: if it was on this list, use 'vigie entry withdraw'"
+		return "came back after a restore without its list, so it stays"
 	case !g.isSure() && g.Merged:
-		return "merged, so it stays: if no other row or list wants the person, use 'vigie entry withdraw'"
+		return "merged, so it stays: another row or list may want the person"
+	case !g.isSure() && len(g.Lines) > 0:
+		return "not sure, so it stays: a row that is not written may be theirs"
 	case !g.isSure():
-		return "not sure, so it stays: answer the questions, correct the rejected rows, and check that this is the right file; " +
-			"or use 'vigie entry withdraw'"
+		return "not sure, so it stays: a row or another list may want the person, or this is the wrong file"
 	case g.Reason == listfile.GoneClosed:
 		return "the file says that the person is no longer wanted"
 	}
 	return "has left the list"
 }
 
-// decideGone settles who is withdrawn, by what the node has said so far.
+func listDepartures(gone []goneEntry) []listfile.Departure {
+	departures := make([]listfile.Departure, len(gone))
+	for i, g := range gone {
+		departures[i] = listfile.Departure{
+			Entry: watchlist.EntryID(g.EntryId), Name: g.Name, Reason: g.Reason, Kind: watchlist.EndKind(g.Kind), IsWithdrawn: g.Withdrawn,
+		}
+	}
+	return departures
+}
+
+// decideGone settles who is withdrawn.
 func (im *importRun) decideGone() {
 	plan := im.report.Plan
-	departures := make([]listfile.Departure, len(plan.Gone))
-	for i, g := range plan.Gone {
-		departures[i] = listfile.Departure{Name: g.Name, Reason: g.Reason}
-	}
-	plan.Withdrawal = client.WithdrawalPlan(im.list.DecideGone(departures, slices.Collect(maps.Keys(im.refused))))
+	departures := listDepartures(plan.Gone)
+	plan.Withdrawal = client.WithdrawalPlan(im.list.DecideGone(departures))
 	for i, d := range departures {
 		plan.Gone[i].Reason, plan.Gone[i].Stated = d.Reason, d.IsStated
 	}
@@ -92,7 +99,6 @@ func (im *importRun) settleGone(ctx context.Context) error {
 	if len(gone) == 0 {
 		return nil
 	}
-	im.decideGone()
 	stops := lookForStops(ctx, im.env, "")
 	var affected []client.Stop
 	for i := range gone {
@@ -120,7 +126,7 @@ func (im *importRun) settleGone(ctx context.Context) error {
 func (im *importRun) withdrawGone(ctx context.Context) error {
 	plan := im.report.Plan
 	req := client.WithdrawalRequest{
-		Reason:   "no longer wanted according to " + cmp.Or(im.flags.label, filepath.Base(im.path)),
+		Reason:   "no longer wanted according to " + im.nameBatch(),
 		ListSize: plan.Withdrawal.ListSize, ConfirmGone: max(im.flags.confirmGone, 0),
 	}
 	var sure []*goneEntry
@@ -153,7 +159,7 @@ func (im *importRun) withdrawGone(ctx context.Context) error {
 			err = hint.Wrap(fmt.Errorf("%s was not withdrawn: %s", g.EntryId, result.Code), "Run the same command again.")
 		}
 		for _, warning := range result.Warnings {
-			im.env.Note("%s: %s", g.EntryId, warning.Detail)
+			im.env.Note("%s: %s", cli.Printable(cmp.Or(g.Name, g.EntryId)), warning.Detail)
 		}
 	}
 	return err

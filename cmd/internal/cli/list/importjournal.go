@@ -1,6 +1,7 @@
 package list
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -21,10 +22,43 @@ import (
 // journalPath returns the path of an input file's journal.
 func journalPath(input string) string { return input + ".vigie-journal" }
 
+// placeJournal returns the name after which the input's journals are called. That is the input's own, unless nothing can be written
+// beside it: then its journals stand in the user's folder of state. It is "" if that can't be written either.
+func (im *importRun) placeJournal() string {
+	if !isPipe(im.path) && mayWriteIn(filepath.Dir(im.path)) {
+		return im.path
+	}
+	dir := filepath.Join(cmp.Or(im.env.Getenv("XDG_STATE_HOME"), filepath.Join(im.env.Getenv("HOME"), ".local", "state")), "vigie")
+	if !filepath.IsAbs(dir) || os.MkdirAll(dir, 0o700) != nil || !mayWriteIn(dir) {
+		return ""
+	}
+	name := filepath.Join(dir, DigestInput(im.input)[:16])
+	// The folder may have been locked since an earlier run.
+	if earlier, err := os.ReadFile(journalPath(im.path)); err == nil {
+		if _, err := os.Stat(journalPath(name)); err != nil && os.WriteFile(journalPath(name), earlier, 0o600) != nil {
+			return ""
+		}
+	}
+	return name
+}
+
+func mayWriteIn(dir string) bool {
+	file, err := os.CreateTemp(dir, ".vigie-")
+	return err == nil && errors.Join(file.Close(), os.Remove(file.Name())) == nil
+}
+
 // openJournal opens the journal of an earlier run on this cluster, or starts a new journal. A journal none of whose entries the
 // cluster has belongs to another, such as the one on which the file was tried, and is left as it is.
 func (im *importRun) openJournal(ctx context.Context) (_ *Journal, path string, _ error) {
-	name := im.path
+	name := im.placeJournal()
+	if name == "" {
+		if !im.bySource && !im.flags.dryRun {
+			return nil, "", hint.Wrap(errors.New("no journal can be written, so a second run would enter everybody again"),
+				"Set XDG_STATE_HOME to a folder in which you may write.")
+		}
+		j, err := ReadJournal("", JournalHeader{Batch: drawBatchID()}) // A second run recognises the persons who were written.
+		return j, "", err
+	}
 	if im.sheet != "" {
 		name += "." + DigestInput([]byte(im.sheet))[:8]
 	}

@@ -8,6 +8,7 @@ import (
 	"strconv"
 	"strings"
 	"time"
+	"unicode"
 
 	"vigie/api/client"
 	"vigie/cmd/internal/cli"
@@ -27,10 +28,14 @@ type plan struct {
 	Withdrawal client.WithdrawalPlan    `json:"withdrawal,omitzero"`
 	// Unconfirmed tells that nothing is written, because the withdrawal lacks its confirmation.
 	Unconfirmed bool `json:"unconfirmed,omitempty"`
+	// Unfinished tells that this import, or an earlier one of its list, has left something to decide.
+	Unfinished bool `json:"unfinished,omitempty"`
 
-	// sources are the names of the lists that have editions, and hasSource tells that the file belongs to a list.
-	sources   []string
-	hasSource bool
+	// sources are the names of the lists that have editions, and names has the name in each row of the file.
+	sources []string
+	names   map[int]string
+	// heldRows names the rows of each of Holds.
+	heldRows []string
 }
 
 type planStep struct {
@@ -43,9 +48,10 @@ type planStep struct {
 	Changes []client.FieldChange `json:"changes,omitempty"`
 	// IsOtherPerson tells that the row has the code of Person, and is about somebody else.
 	IsOtherPerson bool `json:"other_person,omitempty"`
-	// Action and End are what a new entry gets.
-	Action watchlist.Action `json:"action,omitempty"`
-	End    string           `json:"end,omitempty"`
+	// Action, End and Dangers are what the entry has once the row is written. Dangers are its warnings and caveats.
+	Action  watchlist.Action `json:"action,omitempty"`
+	End     string           `json:"end,omitempty"`
+	Dangers []string         `json:"dangers,omitempty"`
 }
 
 // codeListed is the node's refusal of a line that differs from an entry that the file may not update.
@@ -58,7 +64,9 @@ func isHeld(p listfile.Problem) bool {
 // fill makes the steps from the list and from what the node has said of its lines.
 func (p *plan) fill(list *listfile.List, results map[int]client.ImportResult) {
 	p.Counts, p.Steps = map[listfile.Outcome]int{}, make([]planStep, 0, len(list.Plan))
+	p.names = map[int]string{}
 	for _, s := range list.Plan {
+		p.names[s.Line] = listfile.IdentityOf(s.Person).Name
 		r := results[s.Line]
 		step := planStep{
 			Line: listfile.RowOf(s.Line), Sheet: s.Sheet, Outcome: s.Outcome, Entry: string(s.Person.ID), Person: describePerson(s.Person),
@@ -81,7 +89,11 @@ func (p *plan) fill(list *listfile.List, results map[int]client.ImportResult) {
 		if stored := r.Person; stored != nil && (step.IsOtherPerson || !statesIdentity(s.Person, stored)) {
 			step.Person = describeStored(stored)
 		}
-		if step.Outcome == listfile.Add {
+		step.Dangers = listDangers(s.Person.Warnings, s.Person.Caveats)
+		if i := r.Instruction; i != nil {
+			step.Action, step.End = watchlist.Action(i.Action), i.ExpiresAt.UTC().Format(time.DateOnly)
+			step.Dangers = listDangers(i.Warnings, i.Caveats)
+		} else if step.Outcome == listfile.Add {
 			step.Action, step.End = s.Person.Action, time.UnixMilli(s.Person.ExpiresAt).UTC().Format(time.DateOnly)
 		}
 		p.Steps = append(p.Steps, step)
@@ -93,8 +105,55 @@ func (p *plan) fill(list *listfile.List, results map[int]client.ImportResult) {
 		for _, line := range hold.Lines {
 			shown.Lines = append(shown.Lines, listfile.RowOf(line))
 		}
-		p.Holds = append(p.Holds, shown)
+		p.Holds, p.heldRows = append(p.Holds, shown), append(p.heldRows, p.nameRows(hold.Lines))
 	}
+}
+
+func listDangers[W ~string](warnings []W, caveats []string) (dangers []string) {
+	for _, warning := range warnings {
+		dangers = append(dangers, spellOut(string(warning)))
+	}
+	return append(dangers, caveats...)
+}
+
+// spellOut returns a code, or the JSON pointer of a field, as words.
+func spellOut(code string) string {
+	return strings.Join(strings.FieldsFunc(code, func(r rune) bool { return r == '/' || r == '_' || unicode.IsDigit(r) }), " ")
+}
+
+// maxShownLines is how many lines of a question are printed.
+const maxShownLines = 12
+
+// nameRows returns the rows of the first lines, each with its person's name.
+func (p *plan) nameRows(lines []int) string {
+	var rows []string
+	for _, line := range lines[:min(len(lines), maxShownLines)] {
+		rows = append(rows, strings.TrimSuffix(fmt.Sprintf("%d (%s)", listfile.RowOf(line), p.names[line]), " ()"))
+	}
+	if more := len(lines) - maxShownLines; more > 0 {
+		return fmt.Sprintf("%s and %d more", strings.Join(rows, ", "), more)
+	}
+	return strings.Join(rows, ", ")
+}
+
+// describeFinding says a problem or a warning with the names of its persons and of its field.
+func (im *importRun) describeFinding(p listfile.Problem) string {
+	p.Detail = listfile.EntryIDPattern.ReplaceAllStringFunc(p.Detail, func(id string) string {
+		if name := im.names[id]; name != "" {
+			return strconv.Quote(name)
+		}
+		return id
+	})
+	if im.list == nil {
+		return p.Error()
+	}
+	if rest, isRefusal := strings.CutPrefix(p.Detail, "refused by the node: "+p.Code); isRefusal {
+		p.Detail = cmp.Or(strings.TrimSpace(rest), "refused by the node: "+spellOut(p.Code))
+	}
+	if strings.HasPrefix(p.Field, "/") {
+		p.Field = spellOut(p.Field)
+	}
+	return strings.TrimPrefix(im.report.Plan.names[p.Line]+", "+im.list.Locate([]listfile.Problem{p})[0].Error(), ", ")
 }
 
 // statesIdentity reports whether a row has the stored name and birth.
@@ -136,35 +195,60 @@ func describePerson(e *watchlist.Entry) string {
 	return strings.Join(parts, ", ")
 }
 
-// writeSteps prints the persons. A real run leaves out those that need no second look.
+// writeSteps prints a table of the persons, and one of the changes. A real run leaves out those that need no second look.
 func (p *plan) writeSteps(w io.Writer, isDryRun bool) {
-	for _, s := range p.Steps {
-		if !isDryRun && s.Outcome != listfile.Update && s.Outcome != listfile.Held && !s.IsOtherPerson {
-			continue
+	steps := slices.DeleteFunc(slices.Clone(p.Steps), func(s planStep) bool {
+		return !isDryRun && s.Outcome != listfile.Update && s.Outcome != listfile.Held && !s.IsOtherPerson
+	})
+	var changes [][]any
+	for i, s := range steps {
+		if i == 0 {
+			cli.Row(w)
+			cli.Head(w, "RESULT", "ROW", "NAME", "ACTION", "DANGERS", "UNTIL", "DETAILS")
 		}
-		outcome := strings.ToUpper(strings.ReplaceAll(string(s.Outcome), "_", " "))
+		outcome := strings.ToUpper(spellOut(string(s.Outcome)))
 		if s.Outcome == listfile.Held {
 			outcome = cli.ChooseLabel(w, "PENDING", outcome) // The plan says HELD of travellers.
 		}
-		cli.Rowf(w, "%-9s %s: %s", outcome, strings.TrimSpace(fmt.Sprint(s.Sheet, " row ", s.Line)), s.Person)
+		name, details, _ := strings.Cut(s.Person, ", ")
 		if cells := slices.DeleteFunc(slices.Clone(s.Cells), func(text string) bool { return text == "" }); len(cells) > 0 {
-			cli.Rowf(w, "%9s from %s", "", strings.Join(cells, " | "))
+			details += "\nfrom " + strings.Join(cells, " | ")
 		}
 		if s.IsOtherPerson {
-			cli.Rowf(w, "%9s the code is that of %s, but the row is about somebody else", "", s.Person)
+			details += "\nthe code is that of " + s.Person + ", but the row is about somebody else"
 		}
-		if s.End != "" {
-			cli.Rowf(w, "%9s %s, until %s", "", s.Action, s.End)
-		}
+		row := strings.TrimSpace(fmt.Sprint(s.Sheet, " ", s.Line))
+		cli.Row(w, outcome, row, cli.Dash(name), cli.Dash(spellOut(string(s.Action))), cli.Dash(strings.Join(s.Dangers, "\n")),
+			cli.Dash(s.End), strings.TrimSpace(details))
 		for _, c := range s.Changes {
 			before, after := formatCell(cli.English, c.Field, c.Before), formatCell(cli.English, c.Field, c.After)
-			cli.Rowf(w, "%9s %s: %s -> %s", "", c.Field, cli.Dash(before), cli.Dash(after))
+			changes = append(changes, []any{row, name, spellOut(c.Field), cli.Dash(before), cli.Dash(after)})
 		}
 	}
+	for i, change := range changes {
+		if i == 0 {
+			cli.Row(w)
+			cli.Head(w, "ROW", "NAME", "FIELD", "BEFORE", "AFTER")
+		}
+		cli.Row(w, change...)
+	}
+	if len(steps) > 0 {
+		cli.Row(w)
+	}
+}
+
+// writeGone prints those who have left the list, each with what an ending would do.
+func (p *plan) writeGone(w io.Writer) {
 	for _, g := range p.Gone {
-		cli.Rowf(w, "%-9s %s: %s (%s)", "GONE", g.EntryId, strings.TrimSpace(cmp.Or(g.Name, g.Source.Id)+" "+g.Birth), g.explain())
+		cli.Rowf(w, "%-9s %s (%s)", "GONE", strings.TrimSpace(cmp.Or(g.Name, g.Source.Id)+" "+g.Birth), g.explain())
+		if len(g.Lines) > 0 {
+			cli.Rowf(w, "%9s see line %s", "", p.nameRows(g.Lines))
+		}
 		if g.isSure() {
 			cli.Rowf(w, "%9s %s", "", describeEnding(cli.English, g.Kind))
+		}
+		if !g.Withdrawn && !g.Stated {
+			cli.Rowf(w, "%9s to end this one alone: vigie entry withdraw %s --reason …", "", g.EntryId)
 		}
 		if g.OtherWarrants != nil {
 			for _, other := range *g.OtherWarrants {
@@ -177,9 +261,6 @@ func (p *plan) writeSteps(w io.Writer, isDryRun bool) {
 	}
 }
 
-// maxShownLines is how many lines of a question are printed.
-const maxShownLines = 12
-
 // writeSummary prints the counts, and names the flags that answer what is open.
 func (p *plan) writeSummary(w io.Writer, problems []listfile.Problem) {
 	n := p.Counts
@@ -189,11 +270,8 @@ func (p *plan) writeSummary(w io.Writer, problems []listfile.Problem) {
 	if unsure := len(p.Gone) - p.Withdrawal.Count; unsure > 0 {
 		cli.Rowf(w, "Of those who seem gone, %d are in doubt and stay listed.", unsure)
 	}
-	for _, h := range p.Holds {
-		lines := strings.ReplaceAll(strings.Trim(fmt.Sprint(h.Lines[:min(len(h.Lines), maxShownLines)]), "[]"), " ", ", ")
-		if more := len(h.Lines) - maxShownLines; more > 0 {
-			lines += " and " + strconv.Itoa(more) + " more"
-		}
+	for i, h := range p.Holds {
+		lines := p.heldRows[i]
 		if h.Text != "" {
 			lines += ": " + strconv.Quote(h.Text)
 		}
@@ -204,7 +282,7 @@ func (p *plan) writeSummary(w io.Writer, problems []listfile.Problem) {
 		}
 		cli.Rowf(w, "  Not written, and the entry of %s stays.", cmp.Or(h.EntryName, h.Entry))
 		cli.Rowf(w, "  If it is that person, answer with --wanted %s: the entry is updated, and keeps what was added to it.", h.ID)
-		cli.Rowf(w, "  If it is somebody else, answer with --wanted %s, or --not-wanted %[1]s: that entry is then gone.", h.OtherID)
+		cli.Rowf(w, "  If it is somebody else, answer with --wanted %s, or --not-wanted %[1]s to leave the row out.", h.OtherID)
 	}
 	if slices.ContainsFunc(problems, func(p listfile.Problem) bool { return p.Code == codeListed }) {
 		cli.Rowf(w, "To update the persons who are listed with other details, add --source NAME. Lists so far: %s.",
@@ -218,12 +296,9 @@ func (p *plan) writeSummary(w io.Writer, problems []listfile.Problem) {
 		cli.Rowf(w, "QUESTION: %d of the list's %d persons are gone. Is the file whole, and the right one?", count, size)
 		cli.Rowf(w, "  Nothing is written. Answer with --confirm-gone %d, or leave out --withdraw-gone.", count)
 	} else if p.hasUnstated() {
-		flags := "--source NAME --withdraw-gone"
-		if p.hasSource {
-			flags = "--withdraw-gone"
-		}
+		flags := "--withdraw-gone"
 		if p.Withdrawal.NeedsConfirmation {
-			cli.Rowf(w, "WARNING: %d of the list's %d persons are gone: check that the file is whole.", count, size)
+			cli.Rowf(w, "WARNING: %d of the list's %d persons are gone: check that the file is whole, or add --partial.", count, size)
 			flags += " --confirm-gone " + strconv.Itoa(count)
 		}
 		cli.Rowf(w, "Those who are gone are still listed. To withdraw them, import the file with %s.", flags)

@@ -10,6 +10,7 @@ import (
 	"strconv"
 	"strings"
 
+	"vigie/api/client"
 	"vigie/cmd/internal/cli"
 	"vigie/internal/hint"
 	"vigie/watchlist/cell"
@@ -33,10 +34,15 @@ type reading struct {
 	Updated   int                 `json:"updated,omitempty"`
 	Unchanged int                 `json:"unchanged,omitempty"`
 	Gone      []listfile.Imported `json:"gone,omitempty"`
+	// List is the name of the file's list. Proposal is zero unless the node has chosen it.
+	List     string              `json:"list,omitempty"`
+	Proposal client.ListProposal `json:"proposal,omitzero"`
 	// Remembered has the flags that the list's source has supplied.
 	Remembered []string `json:"remembered,omitempty"`
 	// Rejected is the path of the workbook with the rejected rows.
 	Rejected string `json:"rejected_rows,omitempty"`
+	// lacksPlace tells that the workbook could be written neither beside the list nor in the current folder.
+	lacksPlace bool
 }
 
 type readColumn struct {
@@ -86,6 +92,12 @@ func (r *reading) write(w io.Writer) {
 	} else {
 		cli.Rowf(w, "Read as %s.", r.Format)
 	}
+	if p := r.Proposal; p.Size > 0 {
+		cli.Rowf(w, "It is an edition of the list %q: it has %d of its %d persons. --source NAME chooses another list.",
+			p.Name, p.Common, p.Size)
+	} else if p.Name != "" {
+		cli.Rowf(w, "It begins the list %q. If it belongs to another, add --source NAME, and --partial for mere additions.", p.Name)
+	}
 	if len(r.Remembered) > 0 {
 		cli.Rowf(w, "Remembered from the last edition (--forget drops it): %s", strings.Join(r.Remembered, " "))
 	}
@@ -134,6 +146,9 @@ func (r *reading) writeRemedies(w io.Writer, problems []listfile.Problem) {
 	if slices.ContainsFunc(problems, func(p listfile.Problem) bool { return p.Field == "/extension_assessment" }) {
 		cli.Row(w, "A later date needs the assessment on which it rests: give it with --set extension_assessment=TEXT.")
 	}
+	if r.lacksPlace {
+		cli.Row(w, "No file can be written here. To get the rejected rows as a workbook, add --rejects FILE.")
+	}
 	if r.Rejected != "" {
 		cli.Row(w, "The rejected rows are in "+r.Rejected+", each with its reason. Correct them and import that file.")
 	}
@@ -156,8 +171,17 @@ func (r *reading) saveRejected(list *listfile.List, problems []listfile.Problem,
 		r.Rejected = f.rejects
 		return os.WriteFile(f.rejects, workbook, 0o600)
 	}
+	stem := strings.TrimSuffix(input, filepath.Ext(input))
+	if isPipe(input) {
+		stem = "list"
+	} else if !mayWriteIn(filepath.Dir(input)) {
+		stem = filepath.Base(stem)
+	}
+	if r.lacksPlace = !mayWriteIn(filepath.Dir(stem)); r.lacksPlace {
+		return nil
+	}
 	for n := 1; ; n++ {
-		path := strings.TrimSuffix(input, filepath.Ext(input)) + ".rejected" + strings.TrimSuffix("-"+strconv.Itoa(n), "-1") + ".xlsx"
+		path := stem + ".rejected" + strings.TrimSuffix("-"+strconv.Itoa(n), "-1") + ".xlsx"
 		file, err := os.OpenFile(path, os.O_WRONLY|os.O_CREATE|os.O_EXCL, 0o600)
 		if errors.Is(err, os.ErrExist) {
 			continue

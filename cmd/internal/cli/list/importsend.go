@@ -10,7 +10,6 @@ import (
 	"maps"
 	"net/http"
 	"os"
-	"path/filepath"
 	"slices"
 	"sync"
 	"time"
@@ -63,7 +62,7 @@ func (im *importRun) write(ctx context.Context, good []*listfile.Record) (err er
 	}
 	defer func() {
 		// Once an edition is written, the list itself says what is to do: the same file may come again after another one.
-		if err = errors.Join(err, j.Close()); err == nil && im.isEdition && !im.flags.dryRun {
+		if err = errors.Join(err, j.Close()); err == nil && im.isEdition && !im.flags.dryRun && path != "" {
 			err = os.Remove(path)
 		}
 	}()
@@ -124,7 +123,7 @@ func (s *sender) loadUnsent(ctx context.Context, rec *listfile.Record) (*pending
 // a chunk differs from run to run.) Photos go along with their line and not after
 // it, since an undo leaves entries alone that were changed after the batch.
 func (s *sender) post(ctx context.Context, open []pendingLine) (*http.Response, error) {
-	req := client.ImportRequest{Label: cmp.Or(s.im.flags.label, filepath.Base(s.im.path))}
+	req := client.ImportRequest{Label: s.im.nameBatch()}
 	for _, pc := range open {
 		line := client.ImportLine{Line: pc.rec.Line, Id: s.deriveEntryID(pc.rec.Line), Entry: EntryInput(&pc.rec.Entry)}
 		line.Source, line.Update = toEntrySource(pc.rec.Entry.Source), (*client.LineUpdate)(pc.rec.Update)
@@ -157,7 +156,10 @@ func (s *sender) recordResults(sent []pendingLine, report *client.ImportReport) 
 	for _, r := range report.Results {
 		results[r.Line] = r
 	}
-	s.updateReport(func(*importReport) { maps.Copy(s.im.results, results) })
+	s.updateReport(func(*importReport) {
+		maps.Copy(s.im.results, results)
+		maps.Copy(s.im.names, report.Names)
+	})
 	for _, pc := range sent {
 		r, ok := results[pc.rec.Line]
 		switch {

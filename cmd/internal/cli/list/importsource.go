@@ -3,6 +3,7 @@ package list
 import (
 	"cmp"
 	"context"
+	"errors"
 	"fmt"
 	"maps"
 	"net/http"
@@ -14,47 +15,58 @@ import (
 	"vigie/watchlist/list/listfile"
 )
 
-func (im *importRun) fetchSettings(ctx context.Context, source string) (*client.SourceSettings, error) {
-	return cli.Retry[client.SourceSettings](ctx, func() (*http.Response, error) {
-		return im.env.Client().GetListSource(ctx, &client.GetListSourceParams{Name: source})
-	})
-}
-
-// readEdition reads the input with what its source remembers.
+// readEdition reads the input as an edition of its list, with what that remembers.
 func (im *importRun) readEdition(ctx context.Context, opt listfile.Options) (*listfile.Edition, error) {
-	var remembered listfile.SourceSettings
-	if im.flags.forget && opt.Source == "" {
-		return nil, cli.Usagef("--forget needs --source NAME, which says whose settings to forget")
+	edition, err := listfile.OpenEdition(im.input, opt, im.flags.forget, listfile.Lists{
+		Propose: func(persons []listfile.Identity, stem string) (listfile.Proposal, error) {
+			known, err := im.askRecognition(ctx, client.RecognitionRequest{Stem: stem}, persons)
+			if isUnknownField(err) {
+				err = hint.Wrap(errors.New("the node's version can't recognise a list"), "Add --source NAME, or upgrade the node first.")
+			}
+			if err != nil {
+				return listfile.Proposal{}, err
+			}
+			return listfile.Proposal(known.Proposal), nil
+		},
+		Recall: func(name string) (listfile.SourceSettings, error) {
+			settings, err := cli.Retry[client.SourceSettings](ctx, func() (*http.Response, error) {
+				return im.env.Client().GetListSource(ctx, &client.GetListSourceParams{Name: name})
+			})
+			if err != nil {
+				return listfile.SourceSettings{}, err
+			}
+			return listfile.SourceSettings(*settings), nil
+		},
+	})
+	if edition == nil {
+		return nil, err
 	}
-	if opt.Source != "" && !im.flags.forget {
-		settings, err := im.fetchSettings(ctx, opt.Source)
-		if err != nil {
-			return nil, err
-		}
-		remembered = listfile.SourceSettings(*settings)
-	}
-	edition, err := listfile.ReadEdition(im.input, opt, remembered)
-	if err != nil && len(remembered.Columns)+len(remembered.Only) > 0 {
+	if err != nil && len(edition.Recalled.Columns)+len(edition.Recalled.Only) > 0 {
 		err = hint.Wrap(err, "--forget reads the file without what the list remembers.")
 	}
 	return edition, explainReading(im.path, edition.List, err)
 }
 
-// rememberSettings stores how a written edition was read. The entries count without that, so a failure is only a warning.
-func (im *importRun) rememberSettings(ctx context.Context, edition *listfile.Edition, source string) {
-	settings := edition.MakeSettings()
+// rememberSettings stores how a written edition was read, and what it has left to decide. The entries count without that, so a failure
+// is only a warning.
+func (im *importRun) rememberSettings(ctx context.Context, edition *listfile.Edition) {
+	plan := im.report.Plan
+	settings := edition.Conclude(listDepartures(plan.Gone), plan.Withdrawal.ListSize, slices.Collect(maps.Keys(im.refused)))
 	if im.flags.dryRun || settings == nil {
 		return
 	}
 	batch := string(cmp.Or(im.report.Batch, drawBatchID()))
-	_, err := cli.Answer[client.ImportReport](im.env.Client().RememberListSource(ctx, batch, nil, client.ListSource{
-		Name: source, Settings: (*client.SourceSettings)(settings),
-	}))
+	_, err := cli.Retry[client.ImportReport](ctx, func() (*http.Response, error) {
+		source := client.ListSource{Name: edition.Name, Settings: (*client.SourceSettings)(settings)}
+		return im.env.Client().RememberListSource(ctx, batch, nil, source)
+	})
 	if err == nil {
+		plan.Unfinished = settings.Unfinished != ""
 		return
 	}
 	im.report.Warnings = append(im.report.Warnings, listfile.Problem{
-		Code: "settings_not_kept", Detail: "the list does not remember this import's flags, so give them again next time: " + err.Error(),
+		Code:   "settings_not_kept",
+		Detail: "the list remembers neither this import's flags nor what is left to decide, so run the command again: " + err.Error(),
 	})
 }
 
