@@ -23,15 +23,21 @@ async function holdTraveller(full) {
   return entry_id
 }
 
-async function checkEdition(page, status) {
+async function checkEdition(page, status, source) {
   const rows = ['Nom;Prénom;Né le;Dossier;Statut', 'XEDA;Ali;14/03/1980;E-1;recherché', `QWYXLOR;Barnabus;15/04/1981;E-2;${status}`]
   const file = { name: 'liste.csv', mimeType: 'text/csv', buffer: Buffer.from(rows.join('\n')) }
   await page.getByLabel('Choisir le fichier').setInputFiles(file)
-  await checkAs(page, 'Kayar')
+  await (source ? checkAs(page, source) : checkKnown(page))
+}
+
+/** Checks a file whose list the node recognises. */
+async function checkKnown(page) {
+  await page.getByText(/^Reconnue/).waitFor()
+  await press(page, 'Vérifier, sans rien écrire')
 }
 
 async function checkAs(page, source) {
-  await page.getByLabel('Nom de la liste').fill(source)
+  await page.getByLabel('nommez une nouvelle liste').fill(source)
   await page.getByLabel('Consigne', { exact: true }).selectOption('arrest')
   await page.getByLabel('Infraction', { exact: true }).fill('Trafic de migrants')
   await page.getByLabel('Base légale', { exact: true }).fill('Mandat 7/2026')
@@ -41,7 +47,7 @@ async function checkAs(page, source) {
 test('an edition shows who is held, passes the kind on, and asks before it lists the person again', async () => {
   const { page, wrong } = admin
   await page.goto(page.url().replace(/(#.*)?$/, '#/imports'))
-  await checkEdition(page, 'recherché')
+  await checkEdition(page, 'recherché', 'Kayar')
   await press(page, 'Écrire 2 fiches')
   await press(page, 'Choisir un autre fichier')
   const id = await holdTraveller('Barnabus QWYXLOR')
@@ -76,7 +82,7 @@ test('a respelt name is a question, and a row with another person’s code names
   const choose = (text) => page.getByLabel('Choisir le fichier')
     .setInputFiles({ name: 'liste.csv', mimeType: 'text/csv', buffer: Buffer.from(text) })
   await choose('Nom;Prénom;Né le;Dossier\nXEDDAH;Aliou;14/03/1980;E-1\nQWYXLOR;Barnabus;15/04/1981;E-2')
-  await page.getByLabel('nouvelle édition de').selectOption('kayar')
+  await page.getByLabel('édition de la liste').selectOption({ label: 'kayar' })
   await page.getByText(/^Base légale\s: Mandat 7/).waitFor()
   await press(page, 'Vérifier, sans rien écrire')
   await page.getByText('Est-ce Ali XEDA').waitFor()
@@ -112,11 +118,11 @@ test('a list remembers its settings, a cut file needs its own confirmation, and 
   await press(page, 'Choisir un autre fichier')
 
   await choose([`${rows[0]};Xyz`, `${rows[1]};LY.1`])
-  await page.getByLabel('nouvelle édition de').selectOption('fass')
   await page.getByText(/^Base légale\s: Mandat 7/).waitFor()
   await accessible(page, 'edition-remembered')
   await shot(page, 'office-edition-remembered')
   await press(page, 'Vérifier, sans rien écrire')
+  await press(page, 'Enregistrer cette édition')
   await press(page, 'Retirer 3 fiches')
   const dialog = page.getByRole('dialog')
   await dialog.getByText('3 des 4 personnes').waitFor()
@@ -152,7 +158,7 @@ test('writing an edition ends the entries whose rows say so, and a file’s name
   await press(page, 'Choisir un autre fichier')
 
   await choose('joal.csv', [`${first[0]}acquittée`, first[1], 'VAXOD;Demba;17/06/1964;J-4;'])
-  await checkAs(page, 'Joal')
+  await checkKnown(page)
   await page.getByText('1 fiche sera retirée').waitFor()
   await shot(page, 'office-edition-stated')
   await press(page, 'Écrire 1 fiche')
@@ -161,4 +167,68 @@ test('writing an edition ends the entries whose rows say so, and a file’s name
   const { items } = await world.cluster.vigie('entry', 'list', '--status', 'active')
   const listed = items.map((entry) => entry.names[0]?.full).filter((name) => / V.X..$/.test(name))
   assert.deepEqual(listed.sort(), ['Birame VEXIB', 'Coumba VOXUC', 'Demba VAXOD'])
+})
+
+test('three months with every default leave a task that names who has left, also on another computer', async () => {
+  const { page } = admin
+  await page.goto(page.url().replace(/(#.*)?$/, '#/imports'))
+  await page.reload()
+  const rows = ['NUXAL;Awa;14/03/1951;T-1;', 'NEXIB;Birame;15/04/1952;T-2;', 'NOXUC;Coumba;16/05/1953;T-3;', 'NAXOD;Demba;17/06/1954;T-4;',
+    'NIXEF;Elhadj;18/07/1955;T-5;Armé et dangereux', 'NYXAG;Fodé;19/08/1956;T-6;']
+  const choose = (name, lines) => page.getByLabel('Choisir le fichier')
+    .setInputFiles({ name, mimeType: 'text/csv', buffer: Buffer.from(['Nom;Prénom;Né le;Dossier;Observations', ...lines].join('\n')) })
+  async function look(on, name) {
+    await accessible(on, name)
+    await shot(on, `office-${name}`, { fullPage: true })
+    await on.setViewportSize(sizes.phone)
+    await shot(on, `office-${name}-phone`, { fullPage: true })
+    await on.setViewportSize(sizes.desktop)
+  }
+  await choose('Podor janvier.csv', rows.slice(0, 4))
+  await checkAs(page, '')
+  await press(page, 'Écrire 4 fiches')
+  await page.getByRole('heading', { name: 'Import terminé' }).waitFor()
+  await press(page, 'Annuler cet import')
+  await page.getByLabel('Motif').fill('Mauvaise liste')
+  acceptCosts(page)
+  await press(page, 'Annuler l’import')
+  await press(page, 'Choisir un autre fichier')
+  await choose('Podor janvier.csv', rows.slice(0, 4))
+  await checkAs(page, '')
+  await press(page, 'Écrire 4 fiches')
+  await press(page, 'Choisir un autre fichier')
+
+  rows[2] = rows[2].replace('1953', '1963')
+  await choose('février.csv', rows.slice(1, 5))
+  await page.getByText(/^Reconnue/).waitFor()
+  await look(page, 'edition-recognised')
+  await checkKnown(page)
+  await page.getByRole('row', { name: /Coumba NOXUC.*1953.*1963/ }).waitFor()
+  await page.getByRole('row', { name: /^5 Ajout.*Armé.*Interpeller/ }).waitFor()
+  await look(page, 'edition-plan')
+  await press(page, 'Écrire 2 fiches')
+  await page.getByRole('heading', { name: /il reste à décider/ }).waitFor()
+  await press(page, 'Choisir un autre fichier')
+  await choose('mars.csv', [...rows.slice(2), 'NZORO;Gora;31/02/1957;T-7;'])
+  await checkKnown(page)
+  await page.getByRole('row', { name: /À corriger.*Gora NZORO/ }).waitFor()
+  await press(page, 'Écrire 1 fiche')
+  await page.getByText('Une tâche le rappelle').waitFor()
+  await look(page, 'edition-written')
+
+  const { page: other } = await seated('edition.greffe', { role: 'keeper', viewport: sizes.desktop })
+  await other.getByRole('navigation').getByRole('link', { name: /^Aujourd/ }).click()
+  await other.getByRole('link', { name: /encore recherchées\s: 2\s; lignes à décider\s: 1/ }).click()
+  await other.getByRole('link', { name: /Awa NUXAL/ }).waitFor()
+  await look(other, 'edition-unfinished')
+  await press(other, 'Retirer 2 fiches')
+  await other.getByRole('dialog').getByRole('textbox').fill('édition de mars')
+  await other.getByRole('dialog').getByRole('button', { name: /^Retirer/ }).click()
+  await other.getByRole('link', { name: /Awa NUXAL/ }).waitFor({ state: 'detached' })
+  await press(other, 'Renoncer à ces lignes')
+  await other.getByRole('dialog').getByRole('button', { name: /^Renoncer/ }).click()
+  await other.getByText(/mars.csv/).waitFor({ state: 'detached' })
+  const { items } = await world.cluster.vigie('entry', 'list', '--status', 'active')
+  const listed = items.map((entry) => entry.names[0]?.full).filter((name) => / N....$/.test(name))
+  assert.deepEqual(listed.sort(), ['Coumba NOXUC', 'Demba NAXOD', 'Elhadj NIXEF', 'Fodé NYXAG'])
 })

@@ -115,7 +115,7 @@ test('a victim is not a line to correct, and an import is undone from a list', a
   await press('Annuler l’import')
   await page.getByText('1 ligne annulée').waitFor()
   const other = await seated('omar.bureau', { role: 'administrator' })
-  assert.deepEqual(await (await other.page.request.get(`${world.url}/v1/imports`)).json(), { items: [] })
+  assert.deepEqual((await (await other.page.request.get(`${world.url}/v1/imports`)).json()).items, [])
   assert.deepEqual(wrong, [])
   await Promise.all([context.close(), other.context.close()])
 })

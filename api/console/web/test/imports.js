@@ -58,7 +58,7 @@ test('a list is imported by answering the node’s questions, and its rejected r
   await chooseFile(page, 'wanted.csv', [
     'Wanted persons', '', 'Surname,Given names,Date of birth,Nationality,Passport,Photo,Case reference,Street tag,Shoe size',
     'XANDAW,Ebrima,03/04/1984,NIG,n° A07700112,C:\\photos\\EBRIMA.jpg,Q-1,Long Ebou,43',
-    'XOLLEY,Fatou,05/06/1990,Gambian,A07700223,blank;tiny,Q-2,,38',
+    'XOLLEY,Fatou,05/06/1990,Gambian,A07700223,screen;tiny,Q-2,,38',
     'XANNEH,Lamin,07/08/2064,Gambian,A07700334,,Q-3,,41',
     'XIDEL,Demba,01/02/1979,Gambian,A07700441,,Q-4,,44',
   ].join('\n'))
@@ -75,7 +75,7 @@ test('a list is imported by answering the node’s questions, and its rejected r
   await page.getByText(/n’est pas importée.*Shoe size/).waitFor()
   const blank = await page.screenshot({ type: 'jpeg', clip: { x: 0, y: 0, width: 400, height: 400 } })
   const tiny = await page.screenshot({ type: 'jpeg', clip: { x: 0, y: 0, width: 8, height: 8 } })
-  const zip = zipSync({ 'photos/ebrima.jpg': await readFile(portraits[3]), 'photos/blank.jpg': blank, 'photos/tiny.jpg': tiny })
+  const zip = zipSync({ 'photos/ebrima.jpg': await readFile(portraits[3]), 'photos/screen.jpg': blank, 'photos/tiny.jpg': tiny })
   await page.getByLabel('Choisir des photos ou un zip').setInputFiles(makeFile('photos.zip', zip))
   await page.getByText('faute de photo').waitFor({ state: 'detached' })
   await page.getByLabel(/NIG.*signifie/).selectOption('NER')
@@ -151,7 +151,7 @@ test('a newer list of another service updates its persons, and names those who a
   await page.getByText('1 ligne écrite').waitFor()
   const { births, status, source } = await world.cluster.vigie('entry', 'get', first.id)
   assert.deepEqual([births, status, source], [[{ date: '1975' }], 'draft', { format: 'ftm', list: 'sea', id: 'boat-1' }])
-  await page.getByRole('link', { name: 'boat-2' }).click()
+  await page.getByRole('link', { name: 'Nuri Xawad' }).click()
   await page.getByRole('heading', { name: 'Nuri Xawad' }).waitFor()
   await page.getByRole('tab', { name: /^Identité/ }).click()
   await page.getByText(/Importée de FollowTheMoney.*sea, boat-2/).waitFor()
@@ -164,7 +164,7 @@ test('a doubt is answered with one tap, and the next edition updates and withdra
   const makeList = (...rows) => ['Nom;Prénom;Né le;Dossier;Qualité', 'XEDA;Ali;14/03/1980;E-1;Convoyeur', ...rows].join('\n')
   await chooseFile(page, 'mai.csv',
     makeList('XEDI;Omar;15/04/1981;E-2;Passeur', 'XEDO;Ibou;1982;E-3;Cuisinier', 'XEDU;Awa;1999;E-4;Victime'))
-  await page.getByLabel('Nom de la liste').fill('Joal')
+  await page.getByLabel('nommez une nouvelle liste').fill('Joal')
   await fillCase(page)
   await check(page)
   await page.getByLabel(/Cuisinier.*signifie/).waitFor()
@@ -180,10 +180,9 @@ test('a doubt is answered with one tap, and the next edition updates and withdra
   const [corrected, gone] = [await findEntry('Omar XEDI'), await findEntry('Ibou XEDO')]
 
   await chooseFile(page, 'juin.csv', makeList('XEDI;Omar;15/04/1983;E-2;Passeur'))
-  await page.getByLabel('nouvelle édition de').selectOption('joal')
   await page.getByText(/^Base légale\s: Mandat/).waitFor()
   await check(page)
-  await page.getByRole('row', { name: /Mise à jour/ }).locator('ins', { hasText: '1983' }).waitFor()
+  await page.getByRole('row', { name: /Omar XEDI/ }).locator('ins', { hasText: '1983' }).waitFor()
   await press(page, 'Écrire 1 fiche')
   await press(page, 'Retirer 1 fiche')
   await page.getByRole('dialog').getByRole('textbox').fill('édition de juin')

@@ -46,7 +46,7 @@
           {/if}
         </div>
       {/if}
-      {#if isEntries && (isTable || upload.isPublicList || isBlocked)}<Edition {upload} {reading} />{/if}
+      {#if isEntries && (reading.source !== '#' || sheets.length > 1)}<Edition {upload} {reading} />{/if}
       {#if !isBlocked}<Defaults {upload} />{/if}
       {#if isEntries && isTable || upload.missingPhotos.length || upload.photos.size}<Photos {upload} />{/if}
     </div>

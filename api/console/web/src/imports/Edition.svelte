@@ -5,7 +5,12 @@
 
   let { upload, reading }: { upload: Upload; reading: Schemas['ListReading'] } = $props()
   const sources = $derived(reading.sources ?? [])
-  const options = $derived([['', t('edition.none')] as const, ...sources.map((name) => [name, name] as const)])
+  const { proposal } = $derived(reading)
+  const proposed = $derived(!proposal ? t('edition.any') : proposal.size ? proposal.name : t('edition.new', { name: proposal.name }))
+  const others = $derived(sources.filter((name) => name !== proposal?.name))
+  const options = $derived([['', proposed] as const, ...others.map((name) => [name, name] as const)])
+  const isKnown = $derived(!!(upload.knownSource || proposal?.size) && !upload.newSource.trim())
+  const why = $derived(proposal && t(proposal.size ? 'edition.found' : 'edition.unknown', { n: proposal.common, size: proposal.size }))
   const recalled = $derived(describeSettings(reading.recalled ?? {}))
 
   function describeValue(key: string, value: string): string {
@@ -30,18 +35,19 @@
     ].filter(Boolean)
   }
 
-  const chooseSource = (name: string) => upload.readSource(name, upload.forget)
+  const chooseSource = (name: string) => ((upload.newSource = ''), upload.readSource(name, upload.forget))
   const chooseMemory = (choice: string) => upload.readSource(upload.knownSource, choice === 'forget')
 </script>
 
 <div class="panel">
-  <div class="grid">
-    {#if sources.length}<Input label={t('edition.of')} at="/sources" {options} bind:value={() => upload.knownSource, chooseSource} />{/if}
-    {#if upload.knownSource}
+  <div class="halves">
+    <Input label={t('edition.of')} at="/sources" {options} hint={why} bind:value={() => upload.knownSource, chooseSource} />
+    <Input label={t('edition.name')} at="/source" bind:value={upload.newSource} hint={t('edition.hint')} maxlength={200} />
+    {#if isKnown}
+      <Input label={t('edition.holds')} at="/partial" options={[['', t('edition.whole')], ['partial', t('edition.partial')]]}
+        bind:value={() => (upload.partial ? 'partial' : ''), (choice) => (upload.partial = choice === 'partial')} />
       <Input label={t('source.settings')} at="/forget" options={[['', t('source.use')], ['forget', t('source.forget')]]}
         bind:value={() => (upload.forget ? 'forget' : ''), chooseMemory} />
-    {:else}
-      <Input label={t('edition.name')} at="/source" bind:value={upload.newSource} hint={t('edition.hint')} maxlength={200} />
     {/if}
   </div>
   {#if recalled.length}<ul class="note">{#each recalled as text, i (i)}<li><bdi>{text}</bdi></li>{/each}</ul>{/if}

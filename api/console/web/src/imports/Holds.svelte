@@ -1,7 +1,7 @@
 <!-- The doubts that keep rows back. Each answer says what it does, counts for all the question's rows, and has the plan made again. -->
 <script lang="ts">
   import { Card, date, translateField, type Schemas, t, word } from '../office/kit'
-  import { listSamples } from './findings'
+  import { listSamples, makeRowNamer } from './findings'
   import type { Upload } from './upload.svelte'
 
   type Hold = Schemas['ListHold']
@@ -12,10 +12,9 @@
   const columnFields: Record<string, string[]> = {
     end_unread: ['expires_at'], column_unread: ['passport', 'identity_card', 'birth'], names_repeated: [],
   }
-  const maxPersons = 5
   let limit = $state(4)
   const holds = $derived([...reading.holds ?? []].sort((a, b) => Number(b.code in columnFields) - Number(a.code in columnFields)))
-  const steps = $derived(new Map(reading.plan?.map((step) => [step.line, step])))
+  const listPersons = $derived(makeRowNamer(reading))
   const answered = $derived(Object.keys(upload.wanted).length)
 
   const findColumn = (hold: Hold) => reading.columns.find(({ header }) => hold.code in columnFields && header === hold.column)
@@ -40,11 +39,6 @@
     const fields = code === 'rows_differ' ? column.split(', ').map((key) => translateField(key.split('.').at(-1)!, key)) : []
     return `${word('hold', code, detail)} ${fields.join(', ')}`
   }
-
-  function listPersons(lines: number[]) {
-    const describe = (line: number) => `${steps.get(line)?.names?.[0]?.full ?? '–'} (${t('run.line')} ${steps.get(line)?.row})`
-    return lines.slice(0, maxPersons).map(describe).join(', ') + (lines.length > maxPersons ? '…' : '')
-  }
 </script>
 
 {#if holds.length || answered}
@@ -65,6 +59,6 @@
       </fieldset>
     {/each}
     {#if holds.length > limit}<button type="button" class="quiet" onclick={() => (limit += 10)}>{t('more')}</button>{/if}
-    {#if upload.source && holds.length}<p class="hint">{t('hold.edition')}</p>{/if}
+    {#if reading.recalled && holds.length}<p class="hint">{t('hold.edition')}</p>{/if}
   </Card>
 {/if}

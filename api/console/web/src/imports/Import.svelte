@@ -50,14 +50,15 @@
 {#if upload?.run}<RunStep {upload} run={upload.run} {forgetFile} />
 {:else if upload?.reading}<ColumnsStep {upload} reading={upload.reading} {forgetFile} />
 {:else}
-  <div class="panel">
-    <Empty icon={FileSpreadsheet}>
-      <p>{t('import.help')} {kind.name === 'entries' ? t('import.help.entries') : ''}</p>
-      <label class="button main"><input type="file" class="unseen" onchange={chooseFile} />{t('import.choose')}</label>
-      <p role="status">{upload?.sending.busy ? t(upload.sending.state === 'waiting' ? 'send.waiting' : 'read.busy') : ''}</p>
-    </Empty>
-    {#if upload?.refusal}<Note role="alert">{explain(upload.refusal)}</Note>{/if}
-    <Fault of={upload?.sending.problem} />
-  </div>
-  <Earlier {kind} />
+  <Earlier {kind}>
+    <div class="panel">
+      <Empty icon={FileSpreadsheet}>
+        <p>{t('import.help')} {kind.name === 'entries' ? t('import.help.entries') : ''}</p>
+        <label class="button main"><input type="file" class="unseen" onchange={chooseFile} />{t('import.choose')}</label>
+        <p role="status">{upload?.sending.busy ? t(upload.sending.state === 'waiting' ? 'send.waiting' : 'read.busy') : ''}</p>
+      </Empty>
+      {#if upload?.refusal}<Note role="alert">{explain(upload.refusal)}</Note>{/if}
+      <Fault of={upload?.sending.problem} />
+    </div>
+  </Earlier>
 {/if}

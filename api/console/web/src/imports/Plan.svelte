@@ -1,6 +1,6 @@
 <!-- What the import does with each row. A name opens all that was read, and the row's cells. -->
 <script lang="ts">
-  import { Card, Differences, translateField, number, type Schemas, t, Table, Tag, word } from '../office/kit'
+  import { Card, Lines, translateField, number, type Schemas, t, Table, Tag, word } from '../office/kit'
   import Pager from '../office/table/Pager.svelte'
   import { pageSize } from '../office/table/place.svelte'
   import Facts from '../person/Facts.svelte'
@@ -19,15 +19,27 @@
   let filters = $state<HTMLElement>()
   const records = $derived(new Map(reading.lines.map((line) => [line.line, line])))
   const unwanted = $derived(new Set(run.problems.filter(isUnwanted).map(({ line }) => line)))
-  const steps = $derived((reading.plan ?? []).map((step) => ({ ...step, outcome: settleOutcome(step) })))
+  const steps = $derived((reading.plan ?? []).map(completeStep))
   const counts = $derived(outcomes.map((outcome) => [outcome, steps.filter((step) => step.outcome === outcome).length] as const))
   const shown = $derived(steps.filter(({ line, outcome }) => (chosen instanceof Set ? chosen.has(line) : !chosen || outcome === chosen)))
+  const page = $derived(shown.slice(offset, offset + pageSize))
   const heads = $derived([t('run.line'), t('stage.result'), ...kind.planFields.map((field) => translateField(field))])
+  const updated = $derived(steps.filter(({ line }) => run.results[line]?.changes?.length))
+  let changesOffset = $state(0)
+  const changes = $derived(updated.slice(changesOffset, changesOffset + pageSize)
+    .flatMap((step) => listChanges(step.line).map((change) => ({ step, change }))))
+  const changeHeads = $derived([t('run.line'), translateField('name'), t('plan.field'), t('plan.before'), t('plan.after')])
 
   export function show(choice: string | number[]) {
     chosen = Array.isArray(choice) ? new Set(choice) : choice
     offset = 0
     if (Array.isArray(choice)) filters?.scrollIntoView()
+  }
+
+  /** Adds what the node has said of a row. An entry that is updated keeps its own action, end and dangers. */
+  function completeStep(step: Schemas['PlanStep']): Schemas['PlanStep'] {
+    const instruction = run.results[step.line]?.instruction
+    return { ...step, ...(instruction && { warnings: [], caveats: [], ...instruction }), outcome: settleOutcome(step) }
   }
 
   function settleOutcome({ line, outcome }: Schemas['PlanStep']): string {
@@ -45,6 +57,20 @@
   }
 </script>
 
+{#if updated.length}
+  <Card title={t('plan.changes', { n: updated.length })}>
+    {#snippet aside()}<Pager offset={changesOffset} total={updated.length} turn={(next) => (changesOffset = next)} />{/snippet}
+    <Table label={t('plan.field')} heads={changeHeads} rows={changes} key={({ step, change }) => step.line + change.key} none="">
+      {#snippet row({ step, change })}
+        <th scope="row"><bdi>{step.sheet}</bdi> {step.row}</th>
+        <td><bdi>{step.names?.[0]?.full ?? '–'}</bdi></td>
+        <td>{change.label}</td>
+        <td><del><Lines lines={change.before} /></del></td>
+        <td><ins><Lines lines={change.lines} /></ins></td>
+      {/snippet}
+    </Table>
+  </Card>
+{/if}
 {#if steps.length}
   <Card title={t('stage.plan')}>
     {#snippet aside()}
@@ -55,9 +81,8 @@
         <Pager {offset} total={shown.length} turn={(next) => (offset = next)} />
       </div>
     {/snippet}
-    <Table label={t('run.line')} {heads} rows={shown.slice(offset, offset + pageSize)} key={({ line }) => line} none="">
+    <Table label={t('run.line')} {heads} rows={page} key={({ line }) => line} none="">
       {#snippet row(step)}
-        {const changes = $derived(listChanges(step.line))}
         {const cells = $derived(step.cells?.filter(Boolean).join(' | '))}
         {const [name, ...values] = $derived(kind.describeRow(step, records.get(step.line)))}
         <th scope="row"><bdi>{step.sheet}</bdi> {step.row}</th>
@@ -68,9 +93,10 @@
             <p class="note"><bdi>{cells}</bdi></p>
             <Facts of={step as unknown as Said} />
           </details>
-          {#if changes.length}<Differences of={changes} />{/if}
         </td>
-        {#each values as value, i (i)}<td><bdi>{value || '–'}</bdi></td>{/each}
+        {#each values as value, i (i)}
+          <td class={{ wrong: value && kind.planFields[i + 1] === 'warnings' }}><bdi>{value || '–'}</bdi></td>
+        {/each}
       {/snippet}
     </Table>
   </Card>
@@ -78,4 +104,7 @@
 
 <style>
   details { margin: -.4rem 0; border: 0; }
+  del, ins { text-decoration: none; white-space: pre-line; }
+  del { color: var(--soft); }
+  ins { font-weight: 600; }
 </style>

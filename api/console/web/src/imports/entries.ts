@@ -20,10 +20,10 @@ export const entries: Kind = {
   listMeanings: () => ({
     action_unknown: listActions(), category_unknown: listCategories(), sex_unknown: listSexes(), document_type_unknown: listDocumentTypes(),
   }),
-  planFields: ['name', 'birth', 'documents', 'action', 'expires_at'],
-  describeRow: ({ names, births, documents, action, expires_at: end }) => [
-    names?.[0]?.full, wordBirths(births).join(', '), documents?.map(({ number }) => number).join(', '), action && t(`action.${action}`),
-    end && day(end),
+  planFields: ['name', 'birth', 'documents', 'warnings', 'action', 'expires_at'],
+  describeRow: ({ names, births, documents, warnings = [], caveats = [], action, expires_at: end }) => [
+    names?.[0]?.full, wordBirths(births).join(', '), documents?.map(({ number }) => number).join(', '),
+    [...warnings.map((danger) => t(`entry.warning.${danger}`)), ...caveats].join(' · '), action && t(`action.${action}`), end && day(end),
   ],
   send: ({ batch, label, lines, dryRun, key, signal }) => answer(api.POST('/v1/imports/{batch}/entries', {
     params: { path: { batch }, query: { dry_run: dryRun }, header: { 'Idempotency-Key': key, 'X-Keep-Pictures': true } },

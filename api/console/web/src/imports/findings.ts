@@ -11,10 +11,19 @@ const withNumber = [
 /** The codes with many causes, which only the node's English detail tells apart. */
 const withDetail = ['file_unreadable', 'value_set_aside']
 
+const maxPersons = 5
+const entryIds = /\b[A-Z]{1,3}-[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}\b/g
+
 const describePerson = (p: Finding['person']) => [p?.name, p?.birth, p?.case_reference].filter(Boolean).join(', ')
 
-/** Says in the user's language what a finding means and what to do, or else in the node's English. */
-export function explain({ code = '', field = '', detail, advice, person }: Finding): string {
+/** Says in the user's language what a finding means and what to do, or else in the node's English. names are of other entries. */
+export function explain(finding: Finding, names: Record<string, string> = {}): string {
+  const others = (finding.detail.match(entryIds) ?? []).map((id) => names[id]).filter(Boolean).join(', ')
+  const text = explainCode({ ...finding, detail: finding.detail.replace(entryIds, (id) => names[id] ?? '…') })
+  return others && !text.includes(others) ? `${text} ${t('run.entry', { name: others })}` : text
+}
+
+function explainCode({ code = '', field = '', detail, advice, person }: Finding): string {
   if (code === 'other_person') return t('rule.other_person', { person: describePerson(person) })
   const numbered = withNumber.find((known) => known === code)
   const n = Number(/\d+/.exec(detail)?.[0] ?? 0)
@@ -22,12 +31,12 @@ export function explain({ code = '', field = '', detail, advice, person }: Findi
   if (code === 'mentions_unread') return t('rule.mentions_unread', { n, examples: detail.slice(detail.indexOf(': ') + 2) })
   if (withDetail.includes(code)) return `${word('rule', code)} (${detail})`
   if (advice || word('rule', code, '')) return ruled({ code, pointer: field, detail, advice })
-  return word('warning', code, '') || word('fault', code, '') || detail || code
+  return word('warning', code, '') || word('fault', code, '') || detail || t('run.refused')
 }
 
 /** Names the field of a finding: a JSON pointer in the user's language, a column by its own header. */
 export function nameField(field = ''): string {
-  if (field.startsWith('/')) return field.split('/').map((part) => translateField(part, '')).findLast(Boolean) ?? field
+  if (field.startsWith('/')) return field.split('/').map((part) => translateField(part, '')).findLast(Boolean) ?? ''
   if (field === 'photos') return t('column.photo')
   if (field.startsWith('sheet ')) return t('import.sheet.named', { name: field.slice('sheet '.length) })
   return /^column \d+$/.test(field) ? t('import.column.numbered', { n: field.slice('column '.length) }) : field
@@ -76,6 +85,14 @@ export const findRow = (line: number) => line % 10_000_000
 
 /** Gives the rows of the first lines. */
 export const listLines = (lines: number[]) => [...new Set(lines)].slice(0, 8).map(findRow).join(', ') + (lines.length > 8 ? '…' : '')
+
+/** Returns the function that gives the first lines of a file, each with its person's name. */
+export function makeRowNamer({ plan = [] }: Schemas['ListReading']): (lines: number[]) => string {
+  const names = new Map(plan.map(({ line, names }) => [line, names?.[0]?.full]))
+  const nameRow = (line: number) =>
+    t(names.get(line) ? 'run.person' : 'run.row', { name: names.get(line) ?? '', row: `${findRow(line)}` })
+  return (lines) => lines.slice(0, maxPersons).map(nameRow).join(', ') + (lines.length > maxPersons ? '…' : '')
+}
 
 /** Tells the line of a protected person or of one who is no longer wanted, which nobody must correct to get it listed. */
 export const isUnwanted = ({ code }: Finding) => code === 'never_listed' || code === 'no_longer_wanted'

@@ -1,5 +1,6 @@
 import { AlertWatch } from '../list/alerts/watch.svelte'
 import { answer, api, type Schemas, Sending, t } from '../office/kit'
+import { Departures } from './departures.svelte'
 import { listFaces } from './faces'
 import { dropRejected, type Finding, listRejections } from './findings'
 import { deriveId } from './ids'
@@ -9,7 +10,7 @@ import type { PhotoFiles } from './photos'
 type ListLine = Schemas['ListLine']
 /** What a run imports. country is the cluster's, with which every id begins. */
 type Job = {
-  kind: Kind; batch: string; label: string; country: string; reading: Schemas['ListReading']; photos: PhotoFiles; source: string
+  kind: Kind; batch: string; label: string; country: string; reading: Schemas['ListReading']; photos: PhotoFiles
   /** Has the node make the plan again, knowing which lines it has refused. */
   replan: (refused: number[], signal: AbortSignal) => Promise<Schemas['ListReading']>
 }
@@ -20,6 +21,9 @@ type Prepared = { original: ListLine; line: Line; photoIndexes: number[]; bytes:
 const maxLines = 100
 const maxPhotos = 10
 const maxBytes = 7 << 20
+
+/** The node can name at least so many of those who are gone, unless the list remembers very many answers. */
+const manyGone = 100
 
 const measure = (value: unknown) => new Blob([JSON.stringify(value)]).size
 
@@ -38,12 +42,11 @@ export class Run {
   refusedPhotos = $state.raw<(Finding & { photoIndex: number })[]>([])
   /** What the node said of each line. It is complete once a pass has ended. */
   readonly results: Record<number, Schemas['ImportResult']> = {}
-  /** The entries that were withdrawn because they have left the list. */
-  goneWithdrawn = $state<Record<string, boolean>>({})
-  lastWithdrawal = $state.raw<Schemas['ImportReport']>()
-  /** Who is gone, as the node has decided. It is undefined until a pass has ended, and if the node could not say. */
-  departures = $state.raw<Pick<Schemas['ListReading'], 'gone' | 'withdrawal'>>()
-  /** Whether the list has remembered this import's settings. */
+  /** The names in the other entries of which the results speak, by id. */
+  readonly names: Record<string, string> = {}
+  /** Who is gone, as the node has decided. It is undefined until a pass has ended. */
+  departures = $state.raw<Departures>()
+  /** Whether the list has remembered this import's settings, and what it has left to decide. */
   memory = $state<'' | 'kept' | 'lost'>('')
   readonly sending = new Sending()
   readonly alerts = new AlertWatch()
@@ -59,12 +62,12 @@ export class Run {
   }
 
   get hasBegun() {
-    return ['writing', 'stopped', 'written'].includes(this.phase) || Object.values(this.goneWithdrawn).includes(true)
+    return ['writing', 'stopped', 'written'].includes(this.phase)
   }
 
   /** The entries that are still listed, and whose rows say that the search is over. */
   get stated() {
-    return this.departures?.gone?.filter(({ stated, entry_id }) => stated && !this.goneWithdrawn[entry_id]) ?? []
+    return this.departures?.open.filter(({ stated }) => stated) ?? []
   }
 
   /** The lines that this import has written before, and whose records were withdrawn since, as by an undo. */
@@ -119,19 +122,13 @@ export class Run {
       this.done = lines.length - waiting.length
     }
     if (pass !== this.pass) return
-    await this.findDepartures()
-    if (!dryRun && pass === this.pass) await this.withdrawStated()
+    const { gone, withdrawal, source = '' } = this.job.reading
+    this.departures = new Departures({ batch, source, gone, withdrawal })
     if (!dryRun) await this.rememberSettings()
+    if (!dryRun && pass === this.pass) await this.withdrawStated()
     if (pass !== this.pass) return
     this.phase = dryRun ? 'checked' : 'written'
     if (watched) await this.alerts.end()
-  }
-
-  private async findDepartures() {
-    const { reading, replan } = this.job
-    const refused = Object.values(this.results).filter(({ outcome }) => outcome === 'rejected').map(({ line }) => line)
-    const isOutdated = refused.length && reading.withdrawal?.count
-    this.departures = isOutdated ? await this.sending.run('gone', (_, signal) => replan(refused, signal)) : reading
   }
 
   /** Ends the entries whose rows say so. One on which somebody waits or is held is left for a question. */
@@ -139,27 +136,27 @@ export class Run {
     if (!this.stated.length) return
     const stops = await this.sending.run('stops', (_, signal) => answer(api.GET('/v1/stops', { signal })))
     const free = this.stated.filter(({ entry_id }) => stops?.items.every((stop) => stop.entry_id !== entry_id))
-    if (free.length) await this.withdraw(this.sending, free, t('leaving.reason', { file: this.job.label }), free.length)
+    if (!free.length) return
+    await this.departures?.withdraw(this.sending, free, t('leaving.reason', { file: this.job.label }), free.length)
+    await this.closeDepartures()
   }
 
-  /** Withdraws some of those who are gone, as part of the batch. It reports whether the node has answered. */
-  async withdraw(sending: Sending, gone: Schemas['GoneEntry'][], reason: string, confirmed: number): Promise<boolean> {
-    const entries = gone.map(({ entry_id, kind }) => ({ entry_id, kind }))
-    const body = { reason, entries, list_size: this.departures?.withdrawal?.list_size, confirm_gone: confirmed }
-    const report = await sending.run(body, (_, signal) =>
-      answer(api.POST('/v1/imports/{batch}/withdrawals', { params: { path: { batch: this.job.batch } }, body, signal })))
-    if (!report) return false
-    for (const [i, { outcome }] of report.results.entries()) this.goneWithdrawn[entries[i]!.entry_id] = outcome !== 'rejected'
-    this.lastWithdrawal = report
-    return true
+  /** Tells the node once everybody who is gone is decided. It may have counted more of them than it could name. */
+  async closeDepartures() {
+    const { departures } = this
+    if (departures && !departures.open.length && departures.all.length > manyGone) await departures.keep(new Sending())
   }
 
-  /** Stores how the file was read, for the list's next edition. */
+  /** Stores how the file was read, for the list's next edition, and what is left to decide. */
   async rememberSettings() {
-    const { batch, source, reading: { settings } } = this.job
-    if (!settings || this.memory === 'kept') return
-    const stored = await new Sending().run('settings', (_, signal) =>
-      answer(api.POST('/v1/imports/{batch}/source', { params: { path: { batch } }, body: { name: source, settings }, signal })))
+    const { batch, reading, replan } = this.job
+    if (!reading.source) return
+    const refused = Object.values(this.results).filter(({ outcome }) => outcome === 'rejected').map(({ line }) => line)
+    const stored = await new Sending().run('settings', async (_, signal) => {
+      const { settings } = refused.length ? await replan(refused, signal) : reading
+      const request = { params: { path: { batch } }, body: { name: reading.source!, settings }, signal }
+      return !settings || answer(api.POST('/v1/imports/{batch}/source', request))
+    })
     this.memory = stored ? 'kept' : 'lost'
   }
 
@@ -207,6 +204,7 @@ export class Run {
   private recordResults(part: Prepared[], report: Schemas['ImportReport'], dryRun: boolean): ListLine[] {
     this.good += report.created + report.replaced
     this.unchanged += report.unchanged
+    Object.assign(this.names, report.names)
     const again: ListLine[] = []
     for (const result of report.results) {
       this.results[result.line] = result

@@ -31,9 +31,11 @@ export class Upload {
   columns = $state<Record<string, string>>({})
   meanings = $state<Meaning[]>([])
   photos = $state.raw(noPhotos)
-  /** The list of which the file is an edition: one that the node has, or a new one. */
+  /** The list of which the file is an edition: one that the node has, or a new one. Without either, the node proposes one. */
   knownSource = $state('')
   newSource = $state('')
+  /** The file holds only additions or corrections. */
+  partial = $state(false)
   /** Reads the file without what that list remembers. */
   forget = $state(false)
   /** Whether held persons are wanted, by the id of the question. */
@@ -48,6 +50,8 @@ export class Upload {
   readonly sending = new Sending()
   /** The file in memory. A browser refuses to read a file again that was changed on the disk meanwhile. */
   private content: Promise<Blob>
+  /** Sets this import of persons apart from an earlier one of the file, which may have been undone. The node recognises who is listed. */
+  private readonly salt = crypto.randomUUID()
 
   constructor(readonly kind: Kind, readonly file: File) {
     this.content = file.size > maxFileBytes ? Promise.resolve(file) : file.arrayBuffer().then((bytes) => new Blob([bytes]))
@@ -55,7 +59,7 @@ export class Upload {
   }
 
   get source() {
-    return this.knownSource || this.newSource.trim()
+    return this.newSource.trim() || this.knownSource
   }
 
   /** Reads the file as an edition of the chosen list. What the form has only proposed gives way to what the list remembers. */
@@ -125,8 +129,9 @@ export class Upload {
 
     const { kind, photos, sheet } = this
     const job = await this.sending.run('cluster', async (_, signal) => ({
-      kind, reading, photos, label: this.file.name.slice(0, 200), batch: await nameBatch(kind.name, await this.content, sheet),
-      source: this.source, replan: (refused: number[], later: AbortSignal) => this.post(later, { refused }),
+      kind, reading, photos, label: this.file.name.slice(0, 200),
+      batch: await nameBatch(kind.name, await this.content, kind.name === 'entries' ? this.salt + sheet : sheet),
+      replan: (refused: number[], later: AbortSignal) => this.post(later, { refused, ...this.holdProposal(reading) }),
       country: (await answer(api.GET('/v1/cluster', { signal }))).origin.country,
     }))
     if (!job) return
@@ -147,7 +152,7 @@ export class Upload {
     const rejected = problems.slice(0, 100_000).map((problem) => ({
       line: problem.line, field: nameField(problem.field).slice(0, 200), detail: explain(problem).slice(0, 1000),
     }))
-    const reading = await this.sending.run('rejected', (_, signal) => this.post(signal, { rejected }))
+    const reading = await this.sending.run('rejected', (_, signal) => this.post(signal, { rejected, ...this.holdProposal(this.reading) }))
     if (!reading?.rejected_rows) return
     const bytes = Uint8Array.from(atob(reading.rejected_rows), (letter) => letter.charCodeAt(0))
     save(new Blob([bytes], { type: workbookType }), `${this.file.name.replace(/\.\w+$/, '')}.rejected.xlsx`)
@@ -159,13 +164,20 @@ export class Upload {
     this.run?.stop()
   }
 
-  private async post(signal: AbortSignal, findings?: Pick<Schemas['ListRequest'], 'rejected' | 'refused'>): Promise<Reading> {
+  /** Asks for the list that the node has proposed, whatever has been written since. */
+  private holdProposal(reading: Reading | null): Partial<Schemas['ListRequest']> {
+    const proposal = reading?.proposal
+    return proposal ? { source: proposal.name, partial: this.partial || proposal.partial, forget: this.forget || !proposal.size } : {}
+  }
+
+  private async post(signal: AbortSignal, findings?: Partial<Schemas['ListRequest']>): Promise<Reading> {
     const body: Schemas['ListRequest'] = {
       kind: this.kind.name,
       file_name: this.file.name.slice(0, 200),
       ...(this.sheet === allSheets ? { all_sheets: true } : { sheet: this.sheet || undefined }),
       source: this.source || undefined,
       forget: this.forget || undefined,
+      partial: this.partial || undefined,
       wanted: this.wanted,
       date_order: (this.dateOrder as Schemas['DateOrder']) || undefined,
       ...(this.persons === 'all' ? { all: true } : { only: this.only.split(/[\s;,]+/).filter(Boolean) }),

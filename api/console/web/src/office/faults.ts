@@ -23,7 +23,7 @@ export function ruled(f: Field): string {
     return t('rule.country_ambiguous', { countries: listCandidates(f.detail).map(([, name]) => name).join(', ') })
   }
   const last = f.pointer?.split('/').pop() ?? ''
-  return word('rule', `${f.code}.${last}`, '') || word('rule', f.code, '') || t('rule.other', { code: f.code })
+  return word('rule', `${f.code}.${last}`, '') || word('rule', f.code, '') || t('rule.other')
 }
 
 type Shared = { id: string; problem: () => unknown }
