@@ -7379,7 +7379,7 @@ paths:
     get:
       operationId: getStatistics
       tags: [statistics]
-      summary: Count the searches, leads and verdicts per post and month
+      summary: Count the searches, leads and verdicts per post, service and month
       description: |
         Returns totals over all nodes, without personal data. You can publish them once a period is
         over. Every number is rounded to a multiple of `rounded_to`, so that 0, 1 and 2 are 0; sums
@@ -7404,6 +7404,18 @@ paths:
           in: query
           description: 'For supervisors and administrators of the service that runs the cluster: no rounding (`rounded_to` is 1), and times however few the candidates. Not for publication.'
           schema: {type: boolean}
+        - name: month
+          in: query
+          description: Only this month, in place of `since`.
+          schema: {type: string, pattern: '^[0-9]{4}-(0[1-9]|1[0-2])$'}
+        - name: format
+          in: query
+          description: Returns a sheet of the searches and travellers by post and by service, in place of JSON.
+          schema: {type: string, enum: [xlsx, csv]}
+        - name: language
+          in: query
+          description: That of the sheet; by default French.
+          schema: {type: string, pattern: '^(fr|en|pt)$'}
       responses:
         '200':
           description: The numbers.
@@ -7420,6 +7432,9 @@ paths:
                 nodes:
                   - {id: 7f0c1d52-0b7c-4b1e-9a55-0d5a3a1b2c3d, name: rosso-1, complete: true}
                   - {id: 8a1b2c3d-0b7c-4b1e-9a55-0d5a3a1b2c3d, name: kidira-1, complete: false, counted_until: '2026-11-28T06:00:00Z'}
+            application/octet-stream:
+              schema: {type: string, format: binary}
+              example: (a file)
         '400': {$ref: '#/components/responses/BadRequest'}
         '401': {$ref: '#/components/responses/Unauthorized'}
         '403': {$ref: '#/components/responses/Forbidden'}
@@ -9929,6 +9944,10 @@ components:
         reason: {type: string, minLength: 1, maxLength: 300, description: 'It is audited and shown to the other administrators.'}
         photos: {type: boolean}
         review_sheet: {type: string, pattern: '^(fr|en|pt)$', description: 'Writes the review sheet in that language, as xlsx or csv.'}
+        clerk_sheet:
+          description: Writes xlsx or csv for a person, with one value a cell and the words of that language.
+          type: string
+          pattern: '^(fr|en|pt)$'
         encrypt_to:
           description: The public age keys (X25519) of those who may read the file.
           type: array
@@ -10279,6 +10298,10 @@ components:
         rounded_to: {type: integer}
         complete: {type: boolean, description: 'No node is missing.'}
         rows: {type: array, items: {$ref: '#/components/schemas/StatisticsRow'}}
+        by_service:
+          description: The same rows, each split by the service that searched.
+          type: array
+          items: {$ref: '#/components/schemas/StatisticsRow'}
         nodes: {type: array, items: {$ref: '#/components/schemas/CountedNode'}}
     StatisticsRow:
       type: object
@@ -10288,6 +10311,7 @@ components:
         period: {type: string, description: 'Of the searches: a month such as 2026-11, or a year.'}
         post: {type: string, description: 'Absent for nodes without one, and in sums.'}
         all_posts: {type: boolean, description: 'The sum over all posts.'}
+        service: {type: string, description: 'Only in `by_service`. Absent for what was counted without its service, as up to 1.5.0.'}
         running: {type: boolean, description: 'The period is not over. Do not publish it: two looks tell what happened between them.'}
         searches: {type: integer, format: int64}
         leads: {type: integer, format: int64, description: 'Searches whose answer showed a candidate. Discreet leads are counted nowhere.'}
@@ -11893,6 +11917,7 @@ components:
         revision: {type: integer, format: int64}
         names: {type: array, items: {$ref: '#/components/schemas/Name'}}
         births: {type: array, items: {$ref: '#/components/schemas/Birth'}}
+        objects: {type: array, description: 'Only for an entry without names.', items: {$ref: '#/components/schemas/LinkedObject'}}
         faces: {type: integer, description: 'How many.'}
         specimen: {type: boolean}
         review_by: {type: string, format: date-time}

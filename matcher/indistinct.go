@@ -66,6 +66,9 @@ func isWorse(a, b watchlist.AlertCondition) bool {
 }
 
 func (f *forecaster) forecast(e *watchlist.Entry) (out watchlist.AlertForecast) {
+	if e.IsOwnerUnknown() {
+		return out // There is no person to find.
+	}
 	local := f.budgets(probeShape{document: true})
 	if local.floor > f.m.target() {
 		out.FloorOverBudget = min(1, local.floor)

@@ -32,8 +32,19 @@ type ObjectFinding struct {
 	Entry            *Entry
 }
 
-// ObjectNotice tells the officer what an ObjectFinding means.
-func ObjectNotice() Advice {
+// IsOwnerUnknown reports whether the entry has objects, and nothing by which a traveller could be compared with it. Such an entry
+// is never a candidate, so nobody can be confirmed or held on it.
+func (e *Entry) IsOwnerUnknown() bool { return len(e.Objects) > 0 && !e.identifiesPerson() }
+
+func (e *Entry) identifiesPerson() bool {
+	return len(e.Names) > 0 || len(e.Documents) > 0 || e.CountEncodedFaces() > 0
+}
+
+// ObjectNotice tells the officer what an ObjectFinding means, given the part of the entry that he is shown.
+func ObjectNotice(shown *Entry) Advice {
+	if len(shown.Names) == 0 {
+		return texts.Get("lead.object_unnamed")
+	}
 	return texts.Get("lead.object")
 }
 

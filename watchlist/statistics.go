@@ -28,6 +28,8 @@ type Tally struct {
 	Within []uint64 `json:"within,omitempty" cbor:"9,keyasint,omitempty"`
 	// Specimens counts the candidates that were made up for an exercise. The other counts of candidates leave them out.
 	Specimens uint64 `json:"specimens,omitempty" cbor:"10,keyasint,omitempty"`
+	// Service names the service that searched. It is "" before feature level 15, and for the candidates of deleted records.
+	Service string `json:"service,omitempty" cbor:"11,keyasint,omitempty"`
 }
 
 // VerdictTimes are the times that Tally.Within counts by.
@@ -87,7 +89,7 @@ func TallyVerdict(a *Adjudication) (Tally, bool) {
 	return t, true
 }
 
-// Add adds the counts of another tally. Month and post stay.
+// Add adds the counts of another tally. Month, post and service stay.
 func (t *Tally) Add(o Tally) {
 	t.Searches, t.Leads = t.Searches+o.Searches, t.Leads+o.Leads
 	t.Possible, t.Confirmed = t.Possible+o.Possible, t.Confirmed+o.Confirmed

@@ -157,8 +157,13 @@ func (e *Entry) checkWarnings(c *checker) {
 }
 
 func (e *Entry) checkIdentity(c *checker) {
-	if len(e.Names) == 0 && e.CountEncodedFaces() == 0 && len(e.Documents) == 0 {
-		c.add("/names", "required", "an entry needs a name, a face or a document")
+	switch {
+	case e.identifiesPerson():
+	case len(e.Objects) == 0:
+		c.add("/names", "required", "an entry needs a name, a face or a document; an object alone is listed by hand")
+	case len(e.Births) > 0:
+		// The object of a minor sends whoever has it to the second line, which an unknown owner's must never do.
+		c.add("/names", "required", "a date of birth needs a name, a face or a document: while the owner is unknown, put it in the facts")
 	}
 	c.count("/names", len(e.Names), MaxNames)
 	for i, n := range e.Names {

@@ -2759,6 +2759,24 @@ func (e GetStatisticsParamsPeriod) Valid() bool {
 	}
 }
 
+// Defines values for GetStatisticsParamsFormat.
+const (
+	GetStatisticsParamsFormatCsv  GetStatisticsParamsFormat = "csv"
+	GetStatisticsParamsFormatXlsx GetStatisticsParamsFormat = "xlsx"
+)
+
+// Valid indicates whether the value is a known member of the GetStatisticsParamsFormat enum.
+func (e GetStatisticsParamsFormat) Valid() bool {
+	switch e {
+	case GetStatisticsParamsFormatCsv:
+		return true
+	case GetStatisticsParamsFormatXlsx:
+		return true
+	default:
+		return false
+	}
+}
+
 // Defines values for GetPublicReportParamsPeriod.
 const (
 	GetPublicReportParamsPeriodMonth GetPublicReportParamsPeriod = "month"
@@ -5359,10 +5377,13 @@ type EntrySummary struct {
 	ListedAgain bool `json:"listed_again,omitempty,omitzero"`
 
 	// Matched The fields in which the words of a search by text were found, the most telling first.
-	Matched  []string `json:"matched,omitempty,omitzero"`
-	Names    []Name   `json:"names"`
-	Origin   Origin   `json:"origin,omitempty,omitzero"`
-	PersonId EntryId  `json:"person_id,omitempty,omitzero"`
+	Matched []string `json:"matched,omitempty,omitzero"`
+	Names   []Name   `json:"names"`
+
+	// Objects Only for an entry without names.
+	Objects  []LinkedObject `json:"objects,omitempty,omitzero"`
+	Origin   Origin         `json:"origin,omitempty,omitzero"`
+	PersonId EntryId        `json:"person_id,omitempty,omitzero"`
 
 	// ReliesOnWord The person goes free by naming other parents or another birthplace, like an honest namesake.
 	ReliesOnWord bool      `json:"relies_on_word,omitempty,omitzero"`
@@ -6820,9 +6841,12 @@ type ListExport struct {
 	Batch BatchId `json:"batch,omitempty,omitzero"`
 
 	// Case A case reference, or its first words and numbers. `DKR-12` takes `dkr 012/3`, and not `DKR-120`.
-	Case      CaseFilter `json:"case,omitempty,omitzero"`
-	Category  Category   `json:"category,omitempty,omitzero"`
-	Displaced bool       `json:"displaced,omitempty,omitzero"`
+	Case     CaseFilter `json:"case,omitempty,omitzero"`
+	Category Category   `json:"category,omitempty,omitzero"`
+
+	// ClerkSheet Writes xlsx or csv for a person, with one value a cell and the words of that language.
+	ClerkSheet string `json:"clerk_sheet,omitempty,omitzero"`
+	Displaced  bool   `json:"displaced,omitempty,omitzero"`
 
 	// EncryptTo The public age keys (X25519) of those who may read the file.
 	EncryptTo    []string `json:"encrypt_to,omitempty,omitzero"`
@@ -10105,6 +10129,9 @@ type StatedField string
 
 // Statistics defines model for Statistics.
 type Statistics struct {
+	// ByService The same rows, each split by the service that searched.
+	ByService []StatisticsRow `json:"by_service,omitempty,omitzero"`
+
 	// Complete No node is missing.
 	Complete  bool            `json:"complete"`
 	Nodes     []CountedNode   `json:"nodes"`
@@ -10139,6 +10166,9 @@ type StatisticsRow struct {
 	// Running The period is not over. Do not publish it: two looks tell what happened between them.
 	Running  bool  `json:"running"`
 	Searches int64 `json:"searches"`
+
+	// Service Only in `by_service`. Absent for what was counted without its service, as up to 1.5.0.
+	Service string `json:"service,omitempty,omitzero"`
 
 	// Specimens Travellers of exercises. The other counts of travellers leave them out.
 	Specimens int64 `json:"specimens,omitempty,omitzero"`
@@ -12205,10 +12235,22 @@ type GetStatisticsParams struct {
 
 	// Exact For supervisors and administrators of the service that runs the cluster: no rounding (`rounded_to` is 1), and times however few the candidates. Not for publication.
 	Exact bool `form:"exact,omitempty" json:"exact,omitempty,omitzero"`
+
+	// Month Only this month, in place of `since`.
+	Month string `form:"month,omitempty" json:"month,omitempty,omitzero"`
+
+	// Format Returns a sheet of the searches and travellers by post and by service, in place of JSON.
+	Format GetStatisticsParamsFormat `form:"format,omitempty" json:"format,omitempty,omitzero"`
+
+	// Language That of the sheet; by default French.
+	Language string `form:"language,omitempty" json:"language,omitempty,omitzero"`
 }
 
 // GetStatisticsParamsPeriod defines parameters for GetStatistics.
 type GetStatisticsParamsPeriod string
+
+// GetStatisticsParamsFormat defines parameters for GetStatistics.
+type GetStatisticsParamsFormat string
 
 // GetPublicReportParams defines parameters for GetPublicReport.
 type GetPublicReportParams struct {
@@ -15910,7 +15952,7 @@ type ClientInterface interface {
 	// Corresponds with POST /v1/staff-imports (the `ImportStaff` operationId).
 	ImportStaff(ctx context.Context, body ImportStaffJSONRequestBody, reqEditors ...RequestEditorFn) (*http.Response, error)
 
-	// GetStatistics Count the searches, leads and verdicts per post and month
+	// GetStatistics Count the searches, leads and verdicts per post, service and month
 	//
 	// Returns totals over all nodes, without personal data. You can publish them once a period is
 	// over. Every number is rounded to a multiple of `rounded_to`, so that 0, 1 and 2 are 0; sums
@@ -22139,7 +22181,7 @@ func (c *Raw) ImportStaff(ctx context.Context, body ImportStaffJSONRequestBody, 
 	return c.Client.Do(req)
 }
 
-// GetStatistics Count the searches, leads and verdicts per post and month
+// GetStatistics Count the searches, leads and verdicts per post, service and month
 //
 // Returns totals over all nodes, without personal data. You can publish them once a period is
 // over. Every number is rounded to a multiple of `rounded_to`, so that 0, 1 and 2 are 0; sums
@@ -31870,6 +31912,30 @@ func NewGetStatisticsRequest(server string, params *GetStatisticsParams) (*http.
 		}
 
 		if queryFrag, err := runtime.StyleParamWithOptions("form", true, "exact", params.Exact, runtime.StyleParamOptions{ParamLocation: runtime.ParamLocationQuery, Type: "boolean", Format: ""}); err != nil {
+			return nil, err
+		} else {
+			for _, qp := range strings.Split(queryFrag, "&") {
+				rawQueryFragments = append(rawQueryFragments, qp)
+			}
+		}
+
+		if queryFrag, err := runtime.StyleParamWithOptions("form", true, "month", params.Month, runtime.StyleParamOptions{ParamLocation: runtime.ParamLocationQuery, Type: "string", Format: ""}); err != nil {
+			return nil, err
+		} else {
+			for _, qp := range strings.Split(queryFrag, "&") {
+				rawQueryFragments = append(rawQueryFragments, qp)
+			}
+		}
+
+		if queryFrag, err := runtime.StyleParamWithOptions("form", true, "format", params.Format, runtime.StyleParamOptions{ParamLocation: runtime.ParamLocationQuery, Type: "string", Format: ""}); err != nil {
+			return nil, err
+		} else {
+			for _, qp := range strings.Split(queryFrag, "&") {
+				rawQueryFragments = append(rawQueryFragments, qp)
+			}
+		}
+
+		if queryFrag, err := runtime.StyleParamWithOptions("form", true, "language", params.Language, runtime.StyleParamOptions{ParamLocation: runtime.ParamLocationQuery, Type: "string", Format: ""}); err != nil {
 			return nil, err
 		} else {
 			for _, qp := range strings.Split(queryFrag, "&") {

@@ -530,7 +530,7 @@ type ServerInterface interface {
 	// ImportStaff Create and change accounts from a staff sheet
 	// (POST /v1/staff-imports)
 	ImportStaff(ctx echo.Context) error
-	// GetStatistics Count the searches, leads and verdicts per post and month
+	// GetStatistics Count the searches, leads and verdicts per post, service and month
 	// (GET /v1/statistics)
 	GetStatistics(ctx echo.Context, params GetStatisticsParams) error
 	// GetPublicReport Write the public page on what the system does and how often it is wrong
@@ -4948,6 +4948,27 @@ func (w *ServerInterfaceWrapper) GetStatistics(ctx echo.Context) error {
 	err = runtime.BindQueryParameterWithOptions("form", true, false, "exact", ctx.QueryParams(), &params.Exact, runtime.BindQueryParameterOptions{Type: "boolean", Format: ""})
 	if err != nil {
 		return echo.NewHTTPError(http.StatusBadRequest, fmt.Sprintf("Invalid format for parameter exact: %s", err))
+	}
+
+	// ------------- Optional query parameter "month" -------------
+
+	err = runtime.BindQueryParameterWithOptions("form", true, false, "month", ctx.QueryParams(), &params.Month, runtime.BindQueryParameterOptions{Type: "string", Format: ""})
+	if err != nil {
+		return echo.NewHTTPError(http.StatusBadRequest, fmt.Sprintf("Invalid format for parameter month: %s", err))
+	}
+
+	// ------------- Optional query parameter "format" -------------
+
+	err = runtime.BindQueryParameterWithOptions("form", true, false, "format", ctx.QueryParams(), &params.Format, runtime.BindQueryParameterOptions{Type: "string", Format: ""})
+	if err != nil {
+		return echo.NewHTTPError(http.StatusBadRequest, fmt.Sprintf("Invalid format for parameter format: %s", err))
+	}
+
+	// ------------- Optional query parameter "language" -------------
+
+	err = runtime.BindQueryParameterWithOptions("form", true, false, "language", ctx.QueryParams(), &params.Language, runtime.BindQueryParameterOptions{Type: "string", Format: ""})
+	if err != nil {
+		return echo.NewHTTPError(http.StatusBadRequest, fmt.Sprintf("Invalid format for parameter language: %s", err))
 	}
 
 	// Invoke the callback with all the unmarshaled arguments
@@ -9561,6 +9582,26 @@ func (response GetStatistics200JSONResponse) VisitGetStatisticsResponse(w http.R
 	return err
 }
 
+type GetStatistics200ApplicationoctetStreamResponse struct {
+	Body          io.Reader
+	ContentLength int64
+}
+
+func (response GetStatistics200ApplicationoctetStreamResponse) VisitGetStatisticsResponse(w http.ResponseWriter) error {
+
+	w.Header().Set("Content-Type", "application/octet-stream")
+	if response.ContentLength != 0 {
+		w.Header().Set("Content-Length", fmt.Sprint(response.ContentLength))
+	}
+	w.WriteHeader(200)
+
+	if closer, ok := response.Body.(io.ReadCloser); ok {
+		defer closer.Close()
+	}
+	_, err := io.Copy(w, response.Body)
+	return err
+}
+
 type GetPublicReportRequestObject struct {
 	Params GetPublicReportParams
 }
@@ -10535,7 +10576,7 @@ type StrictServerInterface interface {
 	// ImportStaff Create and change accounts from a staff sheet
 	// (POST /v1/staff-imports)
 	ImportStaff(ctx context.Context, request ImportStaffRequestObject) (ImportStaffResponseObject, error)
-	// GetStatistics Count the searches, leads and verdicts per post and month
+	// GetStatistics Count the searches, leads and verdicts per post, service and month
 	// (GET /v1/statistics)
 	GetStatistics(ctx context.Context, request GetStatisticsRequestObject) (GetStatisticsResponseObject, error)
 	// GetPublicReport Write the public page on what the system does and how often it is wrong

@@ -42,7 +42,7 @@ func (s *step) unmergeEntry(ended *watchlist.Entry, c command.EntryMerge) (comma
 	if len(faults) > 0 {
 		return command.Result{Code: command.Invalid, Fields: faults[:min(len(faults), maxFields)]}, nil
 	}
-	if hasInto && left.Validate() != nil {
+	if hasInto && (left.Validate() != nil || left.IsOwnerUnknown() && s.reader < command.ObjectsLevel) {
 		return invalid("/entry", "not_allowed", "entry "+string(into.ID)+" would lack a primary name: give it its own first")
 	}
 	s.stamp(back, ended)

@@ -153,6 +153,10 @@ const (
 	DescriptionLevel uint16 = 15
 	// PartsLevel is the feature level from which a part of a batch can be undone.
 	PartsLevel uint16 = 15
+	// ObjectsLevel is the feature level from which an entry may have objects and no person.
+	ObjectsLevel uint16 = 15
+	// TalliesLevel is the feature level from which searches are counted by service.
+	TalliesLevel uint16 = 15
 	// SettingsLevel is the feature level from which the cluster stores its settings, and edge posts follow them.
 	SettingsLevel uint16 = 15
 	// CountryLevel is the feature level from which machines join with a code, a home vouches for its posts, and a gate's key travels to its

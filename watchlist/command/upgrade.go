@@ -43,16 +43,21 @@ func minLevel(b Body) uint16 {
 	case EditionUndo:
 		isNew = len(v.Only) > 0
 	case EntryPut:
-		isNew = v.Entry.IsDescribed()
+		isNew = isNewEntry(&v.Entry)
 	case EntryBatch:
-		isNew = slices.ContainsFunc(v.Items, func(p EntryPut) bool { return p.Entry.IsDescribed() })
+		isNew = slices.ContainsFunc(v.Items, func(p EntryPut) bool { return isNewEntry(&p.Entry) })
 	case TakeBack:
-		isNew = slices.ContainsFunc(v.Entries, func(r ReturnedEntry) bool { return r.Entry.IsDescribed() })
+		isNew = slices.ContainsFunc(v.Entries, func(r ReturnedEntry) bool { return isNewEntry(&r.Entry) })
 	case SentPut:
 		isNew = slices.ContainsFunc(v.Versions, func(s watchlist.SentVersion) bool { return s.Entry != nil && s.Entry.IsDescribed() })
+	case Checkpoint:
+		isNew = slices.ContainsFunc(v.Tallies, func(t watchlist.Tally) bool { return t.Service != "" })
 	}
 	if isNew {
 		return DismissalsLevel
 	}
 	return kinds[KindOf(b)].level
 }
+
+// isNewEntry reports whether a member of the release before could not read an entry, or would refuse it.
+func isNewEntry(e *watchlist.Entry) bool { return e.IsDescribed() || e.IsOwnerUnknown() }

@@ -46,3 +46,28 @@ func TestObjectsNeedGrantAndVersion(t *testing.T) {
 		}
 	}
 }
+
+// An entry without a person reaches those who get its objects, also in the bodies of 1.5.0, and nobody else learns of its case.
+func TestAnObjectWithoutItsOwnerGoesOnlyWhereObjectsGo(t *testing.T) {
+	e := fullEntry()
+	e.Names, e.Births, e.Documents, e.Faces = nil, nil, nil, nil
+	partner := sharing.Recipient{Kind: sharing.Partner, Country: "MLI"}
+	policy := &sharing.Policy{Owner: "SEN", Grants: []sharing.Grant{{To: partner, Groups: sharing.All}}}
+	if view := sharing.Decide(policy, partner, e); view.Shared() {
+		t.Errorf("a partner without objects gets %v", view.Groups)
+	}
+	policy.Grants[0].Groups = sharing.Whole
+	for id, to := range map[feed.ID]sharing.Recipient{
+		testFeed: partner, "SEN/post/kidira/0123456789abcdef": {Kind: sharing.Post, Country: "SEN"},
+	} {
+		salts, err := feed.NewSalts(id, 1, make([]byte, feed.SecretSize))
+		must(t, err)
+		published, _, _ := feed.NewPublisher(to, salts).WithBodies(feed.BodiesV8).Entry(policy, e, nil, false, 1, testTime)
+		served, err := published.Keep().Item(e, nil)
+		must(t, err)
+		got, err := feed.Ratchet{Feed: id}.OpenItem(served)
+		if err != nil || !slices.Equal(got.Entry.Objects, e.Objects) || !got.Entry.IsOwnerUnknown() {
+			t.Errorf("%s got %+v, %v", id, got.Entry, err)
+		}
+	}
+}

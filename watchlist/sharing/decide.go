@@ -90,6 +90,10 @@ func Decide(p *Policy, r Recipient, e *watchlist.Entry) View {
 		line := p.decideObjects(r, e, v)
 		if v.Lines = append(v.Lines, line); line.Shown {
 			v.Groups |= Objects
+		} else if v.Shared() && r.Kind == Partner && e.IsOwnerUnknown() {
+			// Without its objects the entry finds nothing, and would only disclose a case.
+			v = refused(CodeNothingLeft)
+			v.Lines = append(v.Lines, line)
 		}
 	}
 	return v

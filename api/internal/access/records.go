@@ -120,8 +120,12 @@ func NameAlert(v Visibility, alert lifecycle.Alert, compared *watchlist.Entry) s
 	return VisibleName(v, alert.Entry)
 }
 
-// VisibleName returns the first name of an entry, or "" if e is nil or the reader's service may not see its names.
+// VisibleName returns the first name of an entry, or its first object while the owner is unknown. It is "" if e is nil or the reader's
+// service may not see that.
 func VisibleName(v Visibility, e *watchlist.Entry) string {
+	if e != nil && e.IsOwnerUnknown() && v.GroupsOf(e).Has(sharing.Objects) {
+		return e.Objects[0].Value
+	}
 	if e == nil || len(e.Names) == 0 || !v.GroupsOf(e).Has(sharing.Identity) {
 		return ""
 	}

@@ -167,12 +167,16 @@ func extensionOut(x watchlist.Extension) client.Extension {
 
 // SummaryOut converts what a list shows of an entry.
 func SummaryOut(e *watchlist.Entry, now time.Time) client.EntrySummary {
+	var objects []watchlist.Object
+	if len(e.Names) == 0 {
+		objects = e.Objects
+	}
 	return client.EntrySummary{
 		Id: string(e.ID), Origin: OriginOut(e.Origin), Category: client.Category(e.Category), Action: client.Action(e.Action),
 		Status: client.EntryStatus(e.EffectiveStatus(now.UnixMilli())), Revision: int64(e.Revision),
 		Names: Map(e.Names, nameOut), Births: MapOrNil(e.Births, BirthOut), Faces: e.CountEncodedFaces(), Specimen: e.Specimen,
 		ReviewBy: TimeAt(e.ReviewBy), ExpiresAt: TimeAt(e.ExpiresAt), UpdatedAt: TimeAt(e.UpdatedAt),
-		Extensions: len(e.Extensions), CaseReference: e.CaseReference,
+		Extensions: len(e.Extensions), CaseReference: e.CaseReference, Objects: MapOrNil(objects, objectOut),
 	}
 }
 

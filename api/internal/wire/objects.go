@@ -29,6 +29,6 @@ func ObjectFindingOut(o watchlist.Object, e *watchlist.Entry, limited client.Lim
 	return client.ObjectFinding{
 		Object: objectOut(o), EntryId: string(e.ID), Origin: OriginOut(e.Origin), Category: client.Category(e.Category),
 		Names: Map(e.Names, nameOut), Births: Map(e.Births, BirthOut), Warnings: CastAll[client.SafetyWarning](e.Warnings),
-		Caveats: e.Caveats, Contact: e.Contact, Specimen: e.Specimen, Limited: limited, Notice: AdviceOut(watchlist.ObjectNotice()),
+		Caveats: e.Caveats, Contact: e.Contact, Specimen: e.Specimen, Limited: limited, Notice: AdviceOut(watchlist.ObjectNotice(e)),
 	}
 }

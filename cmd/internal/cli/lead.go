@@ -307,7 +307,7 @@ func (p *Printer) writeDocumentFinding(d client.DocumentFinding) {
 }
 
 func (p *Printer) writeObjectFinding(f client.ObjectFinding) {
-	name := p.Word(f.Category)
+	name := p.Text("an unnamed person")
 	if len(f.Names) > 0 {
 		name = f.Names[0].Full
 	}

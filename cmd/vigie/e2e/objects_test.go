@@ -88,3 +88,29 @@ func TestE2EObjects(t *testing.T) {
 	admin.ok("entry", "edit", id, "--set", "objects=null")
 	officer.has(search(officer, "boat", "SL-4471"), "No candidate")
 }
+
+// TestE2EObjectWithoutOwner lists a vehicle alone, for arrest. Nobody is referred for it until its owner is named.
+func TestE2EObjectWithoutOwner(t *testing.T) {
+	t.Parallel()
+	c := startNodes(t, clustertest.Options{Nodes: 1, Country: "SEN"})
+	admin, officer := newCLI(t, c), newAccount(t, c, "agent", "officer", 0)
+	add := []string{
+		"entry", "add", "--vehicle", "TH 7305 XC", "--category", "smuggler", "--action", "arrest", "--legal-basis", "test", "--offence", "test",
+		"--case", "7/26", "--until", time.Now().AddDate(1, 0, 0).Format(time.DateOnly), "--json",
+	}
+	admin.fails(exitFailure, "a date of birth needs a name", append(add, "--birth", "2015")...)
+	var entry client.EntryWritten
+	if must(t, json.Unmarshal([]byte(admin.ok(add...)), &entry)); len(entry.Warnings) > 0 {
+		t.Errorf("the keeper is warned: %+v", entry.Warnings)
+	}
+	admin.has(admin.ok("entry", "list"), "TH 7305 XC")
+	search := func(kind, value string) string {
+		return officer.ok("match", kind, value, "--purpose", "border_check", "--reason", "patrol")
+	}
+	out := search("vehicle", "th-7305-xc")
+	if officer.has(out, "an unnamed person", "no ground to arrest or hold anybody"); strings.Contains(out, "REFER") {
+		t.Errorf("its driver is referred: %s", out)
+	}
+	admin.ok("entry", "edit", entry.Id, "--set", `names=[{"kind":"primary","full":"Ibrahima XOLVANE"}]`)
+	officer.has(search("vehicle", "TH7305XC"), "Ibrahima XOLVANE")
+}

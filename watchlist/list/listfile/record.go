@@ -78,6 +78,9 @@ func (r *Record) checkRules(now time.Time) []Problem {
 	e.Origin = watchlist.Origin{Country: "XXX", Authority: "import"}
 	e.ID = watchlist.NewEntryID(e.Origin.Country, placeholder)
 	e.Person = "" // Only the node can check a link.
+	if !r.Entry.ID.Valid() && e.IsOwnerUnknown() {
+		e.Objects = nil // A row with a plate and no name has more likely lost its name.
+	}
 	if len(e.Names) == 0 && len(e.Documents) == 0 && r.CountPhotos() > 0 {
 		// The photos will identify the person, so a placeholder satisfies the rule on identity.
 		e.Documents = []watchlist.Document{{Type: "other", Number: "0"}}

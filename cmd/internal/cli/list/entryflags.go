@@ -64,6 +64,12 @@ func (f *entryFlags) add(cmd *cobra.Command) {
 	fl.StringArrayVar(&f.passports, "passport", nil, "number of a passport; may be repeated")
 	fl.StringArrayVar(&f.cards, "identity-card", nil, "number of an identity card; may be repeated")
 	fl.StringVar(&f.issuer, "issuer", "", "the country that issued these documents")
+	for _, kind := range []client.ObjectKind{client.ObjectKindVehicle, client.ObjectKindBoat, client.ObjectKindPhone} {
+		fl.Func(string(kind), "a linked "+string(kind)+", which needs no --name; may be repeated", func(text string) error {
+			in.Objects = append(in.Objects, client.LinkedObject{Kind: kind, Value: text})
+			return nil
+		})
+	}
 	fl.StringVar((*string)(&in.Category), "category", "", categories.String())
 	fl.StringVar((*string)(&in.Action), "action", "", actions.String())
 	fl.StringVar((*string)(&in.Status), "status", "", openStatuses.String()+" (default: active)")
@@ -96,7 +102,9 @@ func (f *entryFlags) add(cmd *cobra.Command) {
 func (f *entryFlags) checkArgs(cmd *cobra.Command, args []string) error {
 	hasFields := false
 	f.fields.VisitAll(func(flag *pflag.Flag) { hasFields = hasFields || flag.Changed })
-	isGiven := func(name string) bool { return f.fields.Lookup(name).Value.String() != "" }
+	isGiven := func(name string) bool {
+		return f.fields.Lookup(name).Value.String() != "" || name == "name" && len(f.in.Objects) > 0
+	}
 	missing := slices.DeleteFunc(slices.Clone(requiredEntryFlags), isGiven)
 	switch {
 	case !hasFields:
@@ -148,7 +156,7 @@ func (f *entryFlags) buildEntry() (client.EntryInput, error) {
 	switch {
 	case typed.Err != nil:
 		return in, cli.AsUsage(typed.Err)
-	case len(in.Names) == 0:
+	case len(in.Names) == 0 && (f.name != "" || len(in.Objects) == 0):
 		return in, cli.Usagef("the entry still needs %q", "--name")
 	case !in.ExpiresAt.After(typed.Dates.Today):
 		return in, cli.Usagef("--until: give a day to come")

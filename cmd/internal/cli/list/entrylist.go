@@ -164,6 +164,8 @@ func writeEntries(w *cli.Printer, list *client.EntryList, cmd *cobra.Command, is
 		name, born := "-", "-"
 		if len(e.Names) > 0 {
 			name = e.Names[0].Full
+		} else if len(e.Objects) > 0 {
+			name = e.Objects[0].Value
 		}
 		if len(e.Births) > 0 {
 			born = e.Births[0].Date
