@@ -69,6 +69,7 @@ test-unit: test-inputs $(if $(IS_SMALL),,test-asm)
 # The main journeys are the small end-to-end tests. Every other one is at least medium.
 RUN ?= $(if $(IS_SMALL),^Test(Journey|Released))
 WITH_RELEASES = VIGIE_MIXED_RELEASE=$$(realpath -eq $(MIXED_RELEASE)) $(if $(IS_LARGE),VIGIE_RELEASES=$(CURDIR)/var/bench)
+test-unit: APT += $(if $(IS_LARGE),libreoffice-calc-nogui)
 test-e2e: APT += $(if $(IS_LARGE),openssh-server)
 test-e2e: test-inputs $(if $(IS_SMALL),,$(MIXED_RELEASES)) $(if $(IS_LARGE),$(RELEASES:%=var/bench/vigie-%) var/seaweedfs/bin/weed)
 	$(WITH_RELEASES) $(if $(IS_LARGE),VIGIE_ALL_PHOTOS=1) $(E2E) $(SIZED) -run '$(RUN)'

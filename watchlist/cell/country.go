@@ -181,3 +181,15 @@ func CountryCode(text string) (watchlist.Country, *Error) {
 	}
 	return Country(text)
 }
+
+// NameCountry returns a country's name in "fr", "en" or "pt". It returns the code if there is no name that Country reads as that code.
+func NameCountry(code watchlist.Country, in string) string {
+	dictionary := map[string]*display.Dictionary{"fr": display.French, "en": display.English, "pt": display.EuropeanPortuguese}[in]
+	if region, err := language.ParseRegion(string(code)); err == nil && dictionary != nil {
+		name := dictionary.Regions().Name(region)
+		if slices.Equal(countryNames()[key(name)], []watchlist.Country{code}) {
+			return name
+		}
+	}
+	return string(code)
+}

@@ -34,6 +34,9 @@ func (h *Reader) ExportList(ctx context.Context, req gen.ExportListRequestObject
 	if in.ReviewSheet != "" && (in.Photos || in.Format != "xlsx" && in.Format != "csv") {
 		return nil, request.FailField("invalid", "/review_sheet", "conflict", "the review sheet is a table: choose xlsx or csv, without photos")
 	}
+	if in.ClerkSheet != "" && (in.ReviewSheet != "" || in.Format != "xlsx" && in.Format != "csv") {
+		return nil, request.FailField("invalid", "/clerk_sheet", "conflict", "the clerk's sheet is xlsx or csv, and no review sheet")
+	}
 	recipients, err := parseRecipients(in.EncryptTo)
 	if err != nil {
 		return nil, err
@@ -61,7 +64,7 @@ func (h *Reader) ExportList(ctx context.Context, req gen.ExportListRequestObject
 		return nil, err
 	}
 	c.Headers["X-Vigie-Entries"] = strconv.Itoa(count)
-	opt := exportfile.Options{Format: exportfile.Format(in.Format), Now: h.Now(), ReviewSheet: in.ReviewSheet}
+	opt := exportfile.Options{Format: exportfile.Format(in.Format), Now: h.Now(), ReviewSheet: in.ReviewSheet, ClerkSheet: in.ClerkSheet}
 	if in.Photos {
 		opt.ReadPhoto = func(id watchlist.BlobID) ([]byte, error) {
 			stream.Leave() // The photo may have to come from another node.
@@ -89,6 +92,7 @@ func describeExport(in *client.ListExport) []string {
 		"displaced=" + strconv.FormatBool(in.Displaced), "selection=" + strconv.FormatBool(in.Entries != nil),
 		"case=" + strconv.FormatBool(in.Case != ""), "batch=" + in.Batch,
 		"ending_within=" + strconv.Itoa(in.EndingWithin), "review_within=" + strconv.Itoa(in.ReviewWithin), "review_sheet=" + in.ReviewSheet,
+		"clerk_sheet=" + in.ClerkSheet,
 	}
 	return slices.DeleteFunc(asked, func(pair string) bool {
 		_, value, _ := strings.Cut(pair, "=")

@@ -44,8 +44,8 @@ func TestE2EExport(t *testing.T) {
 	key, err := age.GenerateX25519Identity()
 	must(t, err)
 	keyFile, sealed := writeFile(t, filepath.Join(dir, "key"), []byte(key.String())), filepath.Join(dir, "list.zip.age")
-	awa.has(awa.ok("export", "--format", "xlsx", "--photos", "--encrypt", key.Recipient().String(), "--to", sealed, "--reason", "the move"),
-		"2 entries as xlsx")
+	awa.has(awa.ok("export", "--format", "xlsx", "--clerk-sheet", "pt", "--photos", "--encrypt", key.Recipient().String(), "--to", sealed,
+		"--reason", "the move"), "2 entries as xlsx")
 	receiver.fails(exitUsage, "--identity", "import", "file", sealed)
 	receiver.has(receiver.ok("import", "file", sealed, "--identity", keyFile), "2 entries and "+photos+" written")
 	must(t, os.Remove(sealed+".vigie-journal"))

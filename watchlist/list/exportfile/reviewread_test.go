@@ -16,9 +16,12 @@ func TestEachDecisionOfAHeaderIsRead(t *testing.T) {
 	for language := range headers {
 		_, hint, _ := strings.Cut(strings.TrimSuffix(headers[language][colDecision], ")"), "(")
 		for i, decision := range strings.Split(hint, ", ") {
-			cells := FormatRow(e)
+			cells, header := make([]string, columns), headers[language]
+			for i, value := range formatReviewRow(e) {
+				cells[i], _ = value.(string)
+			}
 			cells[colDecision], cells[colAssessment] = decision, "Letter 12 of the prosecutor"
-			s := &sheet.Sheet{Rows: []sheet.Row{{Cells: ListHeaders(language)}, {Cells: cells}}}
+			s := &sheet.Sheet{Rows: []sheet.Row{{Cells: header[:]}, {Cells: cells}}}
 			rows, _, _ := ReadReviewSheet(s, cell.Dates{Today: time.Unix(1_800_000_000, 0)})
 			if len(rows) != 1 || rows[0].Problem != nil || rows[0].End != want[i] || rows[0].Entry != e.ID || rows[0].Revision != 3 {
 				t.Errorf("%s: %+v", decision, rows)

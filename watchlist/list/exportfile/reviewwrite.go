@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"vigie/watchlist"
+	"vigie/watchlist/sheet"
 )
 
 // The columns, in their order. A sheet that comes back needs those from colDecision on.
@@ -37,16 +38,18 @@ var headers = map[string][columns]string{
 	},
 }
 
-// ListHeaders returns the headers in fr, en or pt.
-func ListHeaders(language string) []string {
-	row := headers[language]
-	return row[:]
+// listReviewColumns returns the columns with their headers in fr, en or pt.
+func listReviewColumns(language string) (all []sheet.Column) {
+	for _, header := range headers[language] {
+		all = append(all, sheet.Column{Header: header, Width: packedWidth})
+	}
+	return all
 }
 
-// FormatRow returns the cells of an entry.
-func FormatRow(e *watchlist.Entry) []string {
+// formatReviewRow returns the cells of an entry.
+func formatReviewRow(e *watchlist.Entry) []any {
 	formatDay := func(at int64) string { return time.UnixMilli(at).UTC().Format("02/01/2006") }
-	row := make([]string, columns)
+	row := make([]any, columns)
 	if len(e.Names) > 0 {
 		row[colName] = e.Names[0].Full
 	}

@@ -5,6 +5,7 @@ import (
 	"iter"
 	"slices"
 	"strings"
+	"time"
 
 	"vigie/watchlist"
 	"vigie/watchlist/cell"
@@ -25,23 +26,45 @@ type Table struct {
 	Titles, Body []sheet.Row
 	// Dates reads the dates that somebody has retyped.
 	Dates cell.Dates
+	// IsClerks tells the clerk's sheet from the programs' table.
+	IsClerks bool
 
-	columns []field.Field
+	// restore reads the cells of a row, and dated lists the columns that hold dates.
+	restore func(*field.Record, []string) *FieldError
+	dated   []int
 }
+
+var (
+	errTwoColumns = errors.New("two columns have this header: delete or rename one")
+	errLostColumn = errors.New("the export has lost this column, so every entry would lose the field: put it back")
+)
 
 // ReadTable finds the export in a sheet. It returns nil and no error for any other sheet, and a *FieldError if a column
 // is missing or stands twice.
 func ReadTable(s *sheet.Sheet) (*Table, error) {
 	namesHeader := field.Exported(false)[0].Header()
+	isProgramsHeader := func(text string) bool { return isHeader(text, field.ID) || isHeader(text, namesHeader) }
 	at := slices.IndexFunc(s.Rows[:min(len(s.Rows), maxTitles+1)], func(row sheet.Row) bool {
-		return slices.ContainsFunc(row.Cells, func(text string) bool { return isHeader(text, field.ID) || isHeader(text, namesHeader) })
+		return slices.ContainsFunc(row.Cells, isProgramsHeader) || slices.ContainsFunc(row.Cells, isClerkHeader)
 	})
 	if at < 0 {
 		return nil, nil
 	}
 	headers := s.Rows[at].Cells
-	t := &Table{Sheet: s, Headers: headers, Titles: s.Rows[:at], Body: s.Rows[at+1:]}
-	t.Fields, t.columns = make([]string, len(headers)), make([]field.Field, len(headers))
+	t := &Table{Sheet: s, Headers: headers, Fields: make([]string, len(headers)), Titles: s.Rows[:at], Body: s.Rows[at+1:]}
+	placeColumns := t.placeClerkColumns
+	if slices.ContainsFunc(headers, isProgramsHeader) {
+		placeColumns = t.placePackedColumns
+	}
+	if err := placeColumns(); err != nil {
+		return nil, err
+	}
+	return t, nil
+}
+
+// placePackedColumns fills in what the headers of the programs' table say.
+func (t *Table) placePackedColumns() *FieldError {
+	headers, columns := t.Headers, make([]field.Field, len(t.Headers))
 	optional := []string{
 		field.ID, field.Revision, field.Assessment, field.Photos, field.Objects, field.EndKind, field.MergedInto, field.SamePerson,
 	}
@@ -52,14 +75,43 @@ func ReadTable(s *sheet.Sheet) (*Table, error) {
 		names := func(header string) bool { return isHeader(header, c.Key) || isHeader(header, c.Header()) }
 		switch i := slices.IndexFunc(headers, names); {
 		case i >= 0 && slices.ContainsFunc(headers[i+1:], names):
-			return nil, &FieldError{c.Key, errors.New("two columns have this header: delete or rename one")}
+			return &FieldError{c.Key, errTwoColumns}
 		case i >= 0:
-			t.Fields[i], t.columns[i] = c.Key, c
+			t.Fields[i], columns[i] = c.Key, c
 		case !slices.Contains(optional, c.Key):
-			return nil, &FieldError{c.Key, errors.New("the export has lost this column, so every entry would lose the field: put it back")}
+			return &FieldError{c.Key, errLostColumn}
 		}
 	}
-	return t, nil
+	for _, key := range []string{"births", "issued", "review_by", "expires_at"} {
+		t.dated = append(t.dated, slices.Index(t.Fields, key))
+	}
+	t.restore = func(record *field.Record, cells []string) *FieldError {
+		for i, text := range cells {
+			if t.Fields[i] == "" {
+				continue
+			}
+			if err := columns[i].Restore(record, field.UnguardFormula(text)); err != nil {
+				return &FieldError{t.Fields[i], err}
+			}
+		}
+		return nil
+	}
+	return nil
+}
+
+// SettleOrder returns the order of day and month that the check date shows, or else the table's other dates, or cell.UnknownOrder.
+func (t *Table) SettleOrder(today time.Time) cell.Order {
+	at := slices.Index(t.Fields, checkDateKey)
+	if i := slices.IndexFunc(t.Body, func(row sheet.Row) bool { return at >= 0 && at < len(row.Cells) && row.Cells[at] != "" }); i >= 0 {
+		orders := slices.DeleteFunc([]cell.Order{cell.DayFirst, cell.MonthFirst, cell.YearFirst}, func(order cell.Order) bool {
+			read, _ := cell.Dates{Order: order, Today: today}.Read(t.Body[i].Cells[at])
+			return read != checkDate
+		})
+		if len(orders) == 1 {
+			return orders[0]
+		}
+	}
+	return field.SettleOrder(t.Body, today, t.dated...)
 }
 
 func isHeader(text, header string) bool { return strings.EqualFold(strings.TrimSpace(text), header) }
@@ -98,14 +150,12 @@ func (t *Table) parseRow(row sheet.Row) (*Line, *FieldError) {
 	if t.Sheet.IsText() && len(row.Cells) < width {
 		return nil, &FieldError{Cause: errors.New("the row has fewer cells than there are headers, so it is cut off: export the list again")}
 	}
-	record := &field.Record{Dates: t.Dates}
-	for i, text := range row.Cells[:min(len(row.Cells), width)] {
-		if t.Fields[i] == "" {
-			continue
-		}
-		if err := t.columns[i].Restore(record, field.UnguardFormula(strings.ReplaceAll(text, "\r\n", "\n"))); err != nil {
-			return nil, &FieldError{t.Fields[i], err}
-		}
+	record, cells := &field.Record{Dates: t.Dates}, slices.Clone(row.Cells[:min(len(row.Cells), width)])
+	for i := range cells {
+		cells[i] = strings.ReplaceAll(cells[i], "\r\n", "\n")
+	}
+	if err := t.restore(record, cells); err != nil {
+		return nil, err
 	}
 	return toLine(record), nil
 }

@@ -2,7 +2,6 @@ package exportfile
 
 import (
 	"bufio"
-	"encoding/csv"
 	"fmt"
 	"io"
 	"iter"
@@ -37,9 +36,12 @@ type Options struct {
 	ReadPhoto func(watchlist.BlobID) ([]byte, error)
 	// ReviewSheet is "fr", "en" or "pt" for the review sheet in that language, as CSV or XLSX.
 	ReviewSheet string
+	// ClerkSheet is "fr", "en" or "pt" for the clerk's sheet in that language, as CSV or XLSX. Without it, a table is for programs.
+	ClerkSheet string
 }
 
-// Write writes the entries to w. After an error the output is incomplete, and the caller must discard it.
+// Write writes the entries to w. After an error the output is incomplete, and the caller must discard it. For the clerk's sheet it
+// ranges over the entries twice.
 func Write(w io.Writer, entries iter.Seq2[*watchlist.Entry, error], opt Options) error {
 	buffered := bufio.NewWriterSize(w, 64<<10)
 	var err error
@@ -58,7 +60,7 @@ func Write(w io.Writer, entries iter.Seq2[*watchlist.Entry, error], opt Options)
 
 // writeList writes the list itself. namePhotos returns the paths of an entry's photos.
 func writeList(w io.Writer, entries iter.Seq2[*watchlist.Entry, error], opt Options, namePhotos func(*watchlist.Entry) []string) error {
-	out, err := newLineWriter(w, opt)
+	out, err := newLineWriter(w, entries, opt)
 	if err != nil {
 		return err
 	}
@@ -81,7 +83,7 @@ type lineWriter struct {
 	finish func() error
 }
 
-func newLineWriter(w io.Writer, opt Options) (lineWriter, error) {
+func newLineWriter(w io.Writer, entries iter.Seq2[*watchlist.Entry, error], opt Options) (lineWriter, error) {
 	encoder := plaintext.NewJSONEncoder(w)
 	doNothing := func() error { return nil }
 	columns := field.Exported(opt.ReadPhoto != nil)
@@ -91,14 +93,17 @@ func newLineWriter(w io.Writer, opt Options) (lineWriter, error) {
 	case FollowTheMoney:
 		return lineWriter{func(l *Line) error { return writeEntities(encoder, l) }, doNothing}, nil
 	case CSV, XLSX:
-		table, err := newTableWriter(w, opt.Format, listHeaders(columns))
-		return lineWriter{func(l *Line) error { return table.write(formatRow(columns, l)) }, table.finish}, err
+		if opt.ClerkSheet != "" {
+			return newClerkWriter(w, entries, opt)
+		}
+		table, err := NewTableWriter(w, opt.Format, "", listColumns(columns))
+		return lineWriter{func(l *Line) error { return table.WriteRow(formatRow(columns, l)) }, table.Close}, err
 	}
 	return lineWriter{}, fmt.Errorf("format: use one of %v", Formats())
 }
 
 func writeReviewSheet(w io.Writer, entries iter.Seq2[*watchlist.Entry, error], opt Options) error {
-	table, err := newTableWriter(w, opt.Format, ListHeaders(opt.ReviewSheet))
+	table, err := NewTableWriter(w, opt.Format, "", listReviewColumns(opt.ReviewSheet))
 	if err != nil {
 		return err
 	}
@@ -106,52 +111,25 @@ func writeReviewSheet(w io.Writer, entries iter.Seq2[*watchlist.Entry, error], o
 		if err != nil {
 			return err
 		}
-		if err := table.write(FormatRow(e)); err != nil {
+		if err := table.WriteRow(formatReviewRow(e)); err != nil {
 			return err
 		}
 	}
-	return table.finish()
+	return table.Close()
 }
 
-// tableWriter writes the rows of a workbook or a CSV file.
-type tableWriter struct {
-	write  func(cells []string) error
-	finish func() error
-}
+// packedWidth is the width of a column in the programs' table and in the review sheet, in characters.
+const packedWidth = 30
 
-func newTableWriter(w io.Writer, format Format, headers []string) (tableWriter, error) {
-	if format == XLSX {
-		book, err := sheet.NewXLSXStream(w, headers)
-		return tableWriter{book.WriteRow, book.Close}, err
+func listColumns(fields []field.Field) (columns []sheet.Column) {
+	for _, f := range fields {
+		columns = append(columns, sheet.Column{Header: f.Header(), Width: packedWidth})
 	}
-	// Excel reads a file as UTF-8 only after a byte order mark.
-	if _, err := io.WriteString(w, "\ufeff"); err != nil {
-		return tableWriter{}, err
-	}
-	table := csv.NewWriter(w)
-	return tableWriter{
-		write: func(cells []string) error {
-			for i := range cells {
-				cells[i] = field.GuardFormula(cells[i])
-			}
-			return table.Write(cells)
-		},
-		finish: func() error {
-			table.Flush()
-			return table.Error()
-		},
-	}, table.Write(headers)
+	return columns
 }
 
-func listHeaders(columns []field.Field) (headers []string) {
-	for _, c := range columns {
-		headers = append(headers, c.Header())
-	}
-	return headers
-}
-
-func formatRow(columns []field.Field, l *Line) []string {
-	cells, record := make([]string, len(columns)), l.toRecord()
+func formatRow(columns []field.Field, l *Line) []any {
+	cells, record := make([]any, len(columns)), l.toRecord()
 	for i, c := range columns {
 		cells[i] = c.Format(record)
 	}

@@ -27,7 +27,7 @@ type Field struct {
 	Headers string
 	// Parse reads cells as people write them.
 	Parse func(*Record, Cells)
-	// Format writes the cell of an export, and Restore reads it back exactly.
+	// Format writes the cell of an export, and Restore reads it back exactly. For a list, Restore adds to what the record has.
 	Format  func(*Record) string
 	Restore func(*Record, string) error
 	// Layout names the parts of each line of an export's cell, or is "" for a cell without parts.

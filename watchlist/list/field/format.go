@@ -33,8 +33,9 @@ func codesColumn[T ~string](name string, field func(*Record) *[]T, restore func(
 			}
 			return strings.Join(codes, ", ")
 		},
-		Restore: func(r *Record, text string) (err error) {
-			*field(r), err = restore(text)
+		Restore: func(r *Record, text string) error {
+			codes, err := restore(text)
+			*field(r) = append(*field(r), codes...)
 			return err
 		},
 	}

@@ -78,7 +78,9 @@ func objectsColumn() Field {
 		func(o watchlist.Object) []string { return []string{string(o.Kind), o.Value} }, restoreObject)
 	restore := f.Restore
 	f.Restore = func(r *Record, text string) error {
-		r.Objects = []watchlist.Object{} // An empty cell removes an entry's objects; nil, for a missing column, keeps them.
+		if r.Objects == nil {
+			r.Objects = []watchlist.Object{} // An empty cell removes an entry's objects; nil, for a missing column, keeps them.
+		}
 		return restore(r, text)
 	}
 	return f

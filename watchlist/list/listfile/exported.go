@@ -8,6 +8,7 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"unicode/utf8"
 
 	"vigie/watchlist"
 	"vigie/watchlist/cell"
@@ -60,13 +61,17 @@ func (l *List) openExportedTable(book *sheet.Book, opt *Options) (iter.Seq2[*Rec
 	if err := checkRowCount(len(l.exported.Body), opt); err != nil {
 		return nil, err
 	}
-	var dated []int
-	for _, key := range []string{"births", "issued", "review_by", "expires_at"} {
-		dated = append(dated, slices.Index(l.exported.Fields, key))
-	}
-	opt.Order = cmp.Or(opt.Order, field.SettleOrder(l.exported.Body, opt.Today, dated...))
+	opt.Order = cmp.Or(opt.Order, l.exported.SettleOrder(opt.Today))
 	l.exported.Dates = cell.Dates{Order: opt.Order, Today: opt.Today}
 	return l.readExportedRows(l.exported.Rows(), opt)
+}
+
+// isInPoorEncoding reports whether the file is a clerk's sheet that was saved as a text which need not hold every letter.
+func (l *List) isInPoorEncoding(file []byte) bool {
+	if l.exported == nil || !l.exported.IsClerks || !l.exported.Sheet.IsText() {
+		return false
+	}
+	return !strings.HasPrefix(l.Encoding, "utf") || !slices.ContainsFunc(file, func(b byte) bool { return b >= utf8.RuneSelf })
 }
 
 // checkRowCount refuses a table of Vigie's own with too many rows. The reader of the file leaves room for titles, so it lets some pass.
@@ -114,7 +119,7 @@ func (l *List) readExportedRows(rows iter.Seq[exportfile.Row], opt *Options) (it
 			if problem == nil && record.Entry.ID != "" {
 				if earlier, twice := lineOf[record.Entry.ID]; twice {
 					problem = &Problem{Field: "vigie_id", Code: "duplicate_line", Detail: fmt.Sprintf(
-						"line %d has the same id: for a new person, leave vigie_id and vigie_revision empty", earlier)}
+						"line %d has the same id: for a new person, leave the id and the revision empty", earlier)}
 				}
 				lineOf[record.Entry.ID] = row.Number
 				if !warned && record.CountPhotos() == 0 && l.exported != nil && l.exported.HasPhotos() {

@@ -24,8 +24,10 @@ import (
 var awkwardTexts = []string{
 	"N/A", "Néant", "dit", "Ousmane dit Baye", "épouse FALL", ",", ";", "a, b", "\n", "\t", " ", "\u00a0", `"`, "'", "'=", "007", "1,75E+12",
 	"=1+1", "+221", "-", "@x", "|", " | ", `\`, `\u{41}`, "_x000D_", "_x005F_", "#N/A", "<b>&amp;", "03/04/1984", "KantÃ©", "محمد", "ߞߊ߲ߕߍ",
-	"\u200f", "\ue000day", "\uffff", "\ufffd", "😀", "migrant", "op", "entity", "schema", "properties",
+	"\u200f", "\ue000day", "\uffff", "\ufffd", "😀", "migrant", "op", "entity", "schema", "properties", "Faux", "12 mars", "50%",
 }
+
+var languages = []string{"fr", "en", "pt"}
 
 // entryMaker draws awkward entries that the node would store.
 type entryMaker struct{ *rand.Rand }
@@ -109,7 +111,12 @@ func (m entryMaker) drawEntry(n int) *watchlist.Entry {
 
 func export(t *testing.T, format exportfile.Format, withPhotos bool, entries ...*watchlist.Entry) string {
 	t.Helper()
-	opt := exportfile.Options{Format: format, Now: now}
+	return exportAs(t, exportfile.Options{Format: format}, withPhotos, entries...)
+}
+
+func exportAs(t *testing.T, opt exportfile.Options, withPhotos bool, entries ...*watchlist.Entry) string {
+	t.Helper()
+	opt.Now = now
 	if withPhotos {
 		opt.ReadPhoto = func(id watchlist.BlobID) ([]byte, error) { return []byte(id), nil }
 	}
@@ -129,26 +136,41 @@ func TestExportThenImportGivesAnEqualList(t *testing.T) {
 		for n := range pick(maker, 1, 2, 3) + 60*int(seed) {
 			entries = append(entries, maker.drawEntry(n))
 		}
+		all := []exportfile.Options{{Format: "xlsx", ClerkSheet: languages[seed%3]}, {Format: "csv", ClerkSheet: languages[seed/2]}}
 		for _, format := range exportfile.Formats() {
-			list := readEntries(t, export(t, format, withPhotos, entries...), withoutSettings())
-			if len(list.Records) != len(entries) || list.Format != string(format) {
-				t.Fatalf("seed %d, %s: %d entries as %s: %v", seed, format, len(list.Records), list.Format, list.Problems)
-			}
-			for i, r := range list.Records {
-				want, got := *entries[i], r.Entry
-				for _, picture := range r.Pictures {
-					got.Faces = append(got.Faces, watchlist.Face{Photo: watchlist.BlobID(picture)})
+			all = append(all, exportfile.Options{Format: format})
+		}
+		for _, opt := range all {
+			t.Run(fmt.Sprint(seed, opt.Format, opt.ClerkSheet), func(t *testing.T) {
+				list := readEntries(t, exportAs(t, opt, withPhotos, entries...), withoutSettings())
+				if list.Format != string(opt.Format) {
+					t.Errorf("read as %s", list.Format)
 				}
-				if len(got.Objects) == 0 {
-					got.Objects = nil
-				}
-				if !withPhotos {
-					want.Faces = nil
-				}
-				if !reflect.DeepEqual(want, got) {
-					t.Fatalf("seed %d, %s, entry %d:\n%s", seed, format, i, cmp.Diff(want, got))
-				}
-			}
+				checkReturned(t, list, entries, withPhotos)
+			})
+		}
+	}
+}
+
+// checkReturned checks that a list has exactly the entries that were exported.
+func checkReturned(t *testing.T, list *List, entries []*watchlist.Entry, withPhotos bool) {
+	t.Helper()
+	if len(list.Records) != len(entries) {
+		t.Fatalf("%d of %d entries: %v", len(list.Records), len(entries), list.Problems)
+	}
+	for i, r := range list.Records {
+		want, got := *entries[i], r.Entry
+		for _, picture := range r.Pictures {
+			got.Faces = append(got.Faces, watchlist.Face{Photo: watchlist.BlobID(picture)})
+		}
+		if len(got.Objects) == 0 {
+			got.Objects = nil
+		}
+		if !withPhotos {
+			want.Faces = nil
+		}
+		if !reflect.DeepEqual(want, got) {
+			t.Fatalf("entry %d:\n%s", i, cmp.Diff(want, got))
 		}
 	}
 }

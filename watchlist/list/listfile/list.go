@@ -136,6 +136,7 @@ func readEntryList(file []byte, opt Options) (*List, error) {
 	if list.isReview {
 		return list, nil
 	}
+	mayLackLetters := list.isInPoorEncoding(file)
 	list.Records, err = CheckLines(stopWhenDone(records, opt.Done), &list.Lines, &list.Problems, func(r *Record) []Problem {
 		s := list.StepAt(r.Line)
 		s.Person, s.hasOwnCase = &r.Entry, r.Entry.CaseReference != ""
@@ -145,6 +146,8 @@ func readEntryList(file []byte, opt Options) (*List, error) {
 		}
 		if r.Entry.ID == "" {
 			list.reviewAge(s, opt.Today)
+		}
+		if r.Entry.ID == "" || mayLackLetters {
 			list.reviewLetters(s)
 		}
 		if list.rows == nil && !list.isExport {
@@ -163,7 +166,7 @@ func readEntryList(file []byte, opt Options) (*List, error) {
 			list.moveOverflow(r)
 		}
 		r.deriveFields()
-		if list.isExport {
+		if list.isExport && r.Entry.ID != "" {
 			// A stored name or number may look odd, and must come back all the same.
 			return r.checkRules(opt.Today)
 		}

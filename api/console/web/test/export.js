@@ -39,7 +39,7 @@ test('an administrator exports the filtered list, and another one is told', asyn
   assert.equal(downloads.length, 1)
   assert.match(download.suggestedFilename(), /^vigie-.*\.csv$/)
   const file = await readFile(await download.path(), 'utf8')
-  assert.match(file, /Penda Xoulé/)
+  assert.match(file, /^\ufeffNom complet;.*\nPenda Xoulé;.*;Complice présumé;/)
   assert.doesNotMatch(file, /Xardo/)
   await accessible(page, 'export')
   await shot(page, 'office-export', { fullPage: true })

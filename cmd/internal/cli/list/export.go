@@ -42,7 +42,7 @@ line on standard input.
 Withdrawn and expired entries are left out unless --status asks for them; they cannot be
 imported again. With --photos the file is a ZIP archive of the list and its photos.
 'vigie import file' can read every export format, even after corrections in a spreadsheet.`,
-		Example: "  vigie export --format xlsx --to list.xlsx --reason 'yearly review'\n" +
+		Example: "  vigie export --format xlsx --clerk-sheet fr --to list.xlsx --reason 'yearly review'\n" +
 			"  vigie export --format jsonl --photos --encrypt age1… --to list.zip.age --reason 'move to the new cluster'",
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			if _, err := cli.ParseRecipients("encrypt", in.EncryptTo); err != nil {
@@ -67,6 +67,8 @@ imported again. With --photos the file is a ZIP archive of the list and its phot
 	fl.StringVar(&in.Reason, "reason", "", "why; it is audited and shown to the other administrators (required)")
 	fl.StringVar(&in.ReviewSheet, "review-sheet", "", "write only what a review needs, in this language: fr, en or pt")
 	cli.FilterFlag(cmd, "review-sheet", cli.Choose("fr", "en", "pt"))
+	fl.StringVar(&in.ClerkSheet, "clerk-sheet", "", "write xlsx or csv for a person, with one value a cell, in this language: fr, en or pt")
+	cli.FilterFlag(cmd, "clerk-sheet", cli.Choose("fr", "en", "pt"))
 	fl.BoolVar(&in.Photos, "photos", false, "write a ZIP archive of the list and its photos")
 	fl.StringArrayVar(&in.EncryptTo, "encrypt", nil, "encrypt the file for this public key, age1…; may be repeated")
 	only.addFlags(cmd)
@@ -117,6 +119,9 @@ func writeExportReport(w io.Writer, report exportReport, in *client.ListExport) 
 		form += ", NOT ENCRYPTED"
 	}
 	cli.Rowf(w, "%s: %d entries as %s, %d bytes.", report.File, report.Entries, form, report.Bytes)
+	if isTable := in.Format == "xlsx" || in.Format == "csv"; isTable && in.ClerkSheet+in.ReviewSheet == "" {
+		cli.Row(w, "This layout is for programs; --clerk-sheet fr, en or pt writes one for people.")
+	}
 	if in.Status == "" {
 		cli.Row(w, "Withdrawn and expired entries are left out; --status asks for them.")
 	}

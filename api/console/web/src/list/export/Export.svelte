@@ -1,6 +1,6 @@
 <script lang="ts">
   import { onDestroy } from 'svelte'
-  import { answer, api, Fault, Form, Input, Note, type Schemas, Sending, t, Unreachable } from '../../office/kit'
+  import { answer, api, Fault, Form, Input, lang, Note, type Schemas, Sending, t, Unreachable } from '../../office/kit'
   import { save } from '../../audit/log/save'
 
   type Request = Schemas['ListExport']
@@ -40,6 +40,7 @@
   async function writeFile() {
     written = ''
     const body: Request = { ...filters, format, photos, reason: reason.trim(), ...(key.trim() && { encrypt_to: [key.trim()] }) }
+    if (!body.review_sheet && (format === 'xlsx' || format === 'csv')) body.clerk_sheet = lang()
     const name = `vigie-${new Date().toISOString().slice(0, 10)}.${photos ? 'zip' : format}${body.encrypt_to ? '.age' : ''}`
     const file = await sending.run(body, () => download(body))
     broken = file === null
