@@ -95,3 +95,40 @@ func TestExactStatisticsAreForSupervisorsAndAdministrators(t *testing.T) {
 		}
 	}
 }
+
+func TestAMonthIsCountedByPostAndByService(t *testing.T) {
+	t.Parallel()
+	r := newRig(t)
+	plantEach(r, (*registry.Tx).AddTally, []watchlist.Tally{
+		{Month: "2026-11", Post: "Rosso", Service: "Police", Searches: 40},
+		{Month: "2026-11", Post: "Rosso", Service: "=Douanes", Searches: 7},
+		{Month: "2026-11", Post: "Kidira", Service: "POLICE", Searches: 3},
+		{Month: "2026-11", Post: "Kidira", Searches: 2},
+		{Month: "2026-12", Post: "Rosso", Service: "Police", Searches: 900},
+	}...)
+	r.plantRecords(watchlist.Adjudication{
+		Status: watchlist.VerdictConfirmed, Service: "=Douanes", Encounter: watchlist.Encounter{At: testNow.UnixMilli(), Post: "Rosso"},
+	})
+	const path = "/v1/statistics?month=2026-11&format=csv&language=en"
+	file := r.want(200, ask{method: "GET", path: path + "&exact=true", role: admin}).Body.String()
+	want := "\ufeff" + `Year,Month,Post,Service,Searches,Travellers referred,Ruled out,Confirmed,Arrests
+2026,11,Kidira,Not recorded,2,0,0,0,0
+2026,11,Kidira,Police,3,0,0,0,0
+2026,11,Kidira,All services,5,0,0,0,0
+2026,11,Rosso,'=Douanes,7,1,0,1,0
+2026,11,Rosso,Police,40,0,0,0,0
+2026,11,Rosso,All services,47,1,0,1,0
+2026,11,All posts,Not recorded,2,0,0,0,0
+2026,11,All posts,'=Douanes,7,1,0,1,0
+2026,11,All posts,Police,43,0,0,0,0
+2026,11,All posts,All services,52,1,0,1,0
+,,`
+	if !strings.HasPrefix(strings.ReplaceAll(file, "POLICE", "Police"), want) || !strings.Contains(file, "not for publication") {
+		t.Errorf("got:\n%s\nwant:\n%s", file, want)
+	}
+	rounded := r.want(200, ask{method: "GET", path: path, role: watchlist.RoleAuditor}).Body.String()
+	if !strings.Contains(rounded, "Rosso,'=Douanes,5,0,0,0,0") || !strings.Contains(rounded, "rounded") {
+		t.Errorf("for an auditor:\n%s", rounded)
+	}
+	r.problem("invalid_request", ask{method: "GET", path: path + "&since=2026-01", role: admin})
+}

@@ -81,9 +81,9 @@ func (s *Store) CountedUpTo(nodes []watchlist.NodeID) (sums []watchlist.Tally, n
 	return sums, numbers, err
 }
 
-// AddTally adds counts to those of their month and post.
+// AddTally adds counts to those of their month, post and service.
 func (t *Tx) AddTally(n watchlist.Tally) error {
-	sum, err := Tallies.GetOr(t, Tallies.keyOf(n), watchlist.Tally{Month: n.Month, Post: n.Post})
+	sum, err := Tallies.GetOr(t, Tallies.keyOf(n), watchlist.Tally{Month: n.Month, Post: n.Post, Service: n.Service})
 	if err != nil {
 		return err
 	}

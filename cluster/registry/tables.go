@@ -1,6 +1,8 @@
 package registry
 
 import (
+	"strings"
+
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 	"vigie/watchlist/stop/lifecycle"
@@ -79,8 +81,10 @@ var (
 	// Checkpoints say how far each node's audit log had come, the oldest first.
 	Checkpoints = newGrouped[watchlist.NodeID](bucket{name: "checkpoints", since: 11},
 		func(x watchlist.AuditCheckpoint) []byte { return CheckpointKey(x.Node, x.Number) })
-	// Tallies count the searches, and the candidates whose records are deleted, per month and post. Tx.AddTally writes them.
-	Tallies = newRecords(bucket{name: "tallies", hidden: true, since: 11}, func(x watchlist.Tally) string { return x.Month + "/" + x.Post })
+	// Tallies count the searches, and the candidates whose records are deleted, per month, post and service. Tx.AddTally writes them.
+	Tallies = newRecords(bucket{name: "tallies", hidden: true, since: 11}, func(x watchlist.Tally) string {
+		return strings.TrimSuffix(x.Month+"/"+x.Post+"\x00"+x.Service, "\x00")
+	})
 	// Cases are what must be dealt with by a deadline.
 	Cases = newTable(bucket{name: "cases", since: 11}, func(x watchlist.Case) watchlist.CaseID { return x.ID })
 	// Canaries mark the entries that nobody has business with.

@@ -95,6 +95,15 @@ func (fl *Filter) hasSearched(v Visibility, a *watchlist.Adjudication) bool {
 	return sharing.SameService(reader.Authority, service) || v.rules.SameOwner(reader, searcher, v.to.Host)
 }
 
+// NameService returns the service for which an account works now, or "" if the account is not known.
+func (fl *Filter) NameService(account string) string {
+	service, err := fl.findService(account)
+	if err != nil {
+		return ""
+	}
+	return cmp.Or(service, fl.Node.Cluster.Origin().Authority)
+}
+
 // findService returns the service of an account, a key or an edge post's account. It is "" for the one that runs the cluster.
 func (fl *Filter) findService(account string) (string, error) {
 	if name, id := watchlist.SplitAccount(account); name != "" {

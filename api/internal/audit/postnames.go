@@ -2,7 +2,7 @@ package audit
 
 import "vigie/watchlist"
 
-// postNames holds the first spelling that was seen of each post, by watchlist.OfficeKey.
+// postNames holds the first spelling that was seen of each post or service, by watchlist.OfficeKey.
 type postNames map[string]string
 
 // unifySpelling returns the spelling under which a post is counted.

@@ -12,6 +12,7 @@ import (
 	"vigie/api/internal/wire"
 	"vigie/node/account"
 	"vigie/watchlist"
+	"vigie/watchlist/list/exportfile"
 )
 
 // CountPage is how many records of verdicts are read at a time.
@@ -27,7 +28,11 @@ func (h *Handler) GetStatistics(ctx context.Context, req gen.GetStatisticsReques
 		return nil, request.FailDetail("forbidden", detail)
 	}
 	now := h.Now().UTC()
-	since, digits := req.Params.Since, len("2006-01")
+	month := req.Params.Month
+	if month != "" && (req.Params.Since != "" || req.Params.Period == client.GetStatisticsParamsPeriodYear) {
+		return nil, request.FailDetail("invalid_request", "Ask for one month, or for the periods since a month, and not for both.")
+	}
+	since, digits := cmp.Or(month, req.Params.Since), len("2006-01")
 	if since == "" {
 		since = time.Date(now.Year(), now.Month()-11, 1, 0, 0, 0, 0, time.UTC).Format("2006-01")
 	}
@@ -48,7 +53,15 @@ func (h *Handler) GetStatistics(ctx context.Context, req gen.GetStatisticsReques
 		out.RoundedTo, c.Event.Changes = 1, []string{"exact"}
 	}
 	for _, t := range sums {
-		out.Rows = append(out.Rows, rowOut(&t, now, exact))
+		switch {
+		case month != "" && t.Month != month:
+		case t.Service == everyOffice:
+			out.Rows = append(out.Rows, rowOut(&t, now, exact))
+		default:
+			row := rowOut(&t, now, exact)
+			row.Service = t.Service
+			out.ByService = append(out.ByService, row)
+		}
 	}
 	names := map[watchlist.NodeID]string{}
 	for _, m := range h.Node.Cluster.Status().Members {
@@ -63,33 +76,38 @@ func (h *Handler) GetStatistics(ctx context.Context, req gen.GetStatisticsReques
 		out.Nodes = append(out.Nodes, row)
 	}
 	slices.SortFunc(out.Nodes, func(a, b client.CountedNode) int { return cmp.Compare(a.Name, b.Name) })
+	if req.Params.Format != "" {
+		return writeFigures(&out, exportfile.Format(req.Params.Format), cmp.Or(req.Params.Language, "fr"), now)
+	}
 	return gen.GetStatistics200JSONResponse(out), nil
 }
 
-// allPosts stands for a sum over all posts; no post is called so.
-const allPosts = "\x7f"
+// everyOffice stands for a sum over all posts or all services. None is called so, and it sorts after all.
+const everyOffice = "\U0010FFFF"
 
-// periodSum is what happened in one period, at one post or at all.
+// periodSum is what happened in one period, at one post or at all, and in one service or in all.
 type periodSum struct {
 	watchlist.Tally
 	travellers client.TravellerCounts
 }
 
-// sumTallies adds up searches and verdicts from the period since on, per period and post and over all posts. The first digits
-// characters of a month name its period.
+// sumTallies adds up searches and verdicts from the period since on, per period, post and service, and over all posts and all
+// services. The first digits characters of a month name its period.
 func (h *Handler) sumTallies(searches []watchlist.Tally, since string, digits int) ([]periodSum, error) {
-	type place struct{ period, post string }
+	type place struct{ period, post, service string }
 	sums := map[place]*periodSum{}
-	names := postNames{}
+	posts, services := postNames{}, postNames{}
 	add := func(t watchlist.Tally, stops ...stopOutcome) {
 		period := t.Month[:min(digits, len(t.Month))]
 		if period < since {
 			return
 		}
-		for _, post := range []string{names.unifySpelling(t.Post), allPosts} {
-			at := place{period, post}
+		post, service := posts.unifySpelling(t.Post), services.unifySpelling(t.Service)
+		for _, at := range []place{
+			{period, post, service}, {period, post, everyOffice}, {period, everyOffice, service}, {period, everyOffice, everyOffice},
+		} {
 			if sums[at] == nil {
-				sums[at] = &periodSum{Tally: watchlist.Tally{Month: period, Post: post}}
+				sums[at] = &periodSum{Tally: watchlist.Tally{Month: period, Post: at.post, Service: at.service}}
 			}
 			sums[at].Add(t)
 			for _, s := range stops {
@@ -102,6 +120,7 @@ func (h *Handler) sumTallies(searches []watchlist.Tally, since string, digits in
 	}
 	stops, verdicts := stopOutcomes{}, stopTallies{}
 	seen := map[watchlist.AdjudicationID]bool{} // one that changes meanwhile comes again
+	serviceOf := map[string]string{}            // by account, for the records that name no service
 	for q := (watchlist.AdjudicationQuery{Limit: CountPage}); ; {
 		list, err := h.Node.Registry.Adjudications(q)
 		if err != nil {
@@ -110,6 +129,10 @@ func (h *Handler) sumTallies(searches []watchlist.Tally, since string, digits in
 		for i := range list {
 			if a := &list[i]; !seen[a.ID] {
 				seen[a.ID] = true
+				if _, isNamed := serviceOf[a.Encounter.By]; a.Service == "" && !isNamed {
+					serviceOf[a.Encounter.By] = h.Access.NameService(a.Encounter.By)
+				}
+				a.Service = cmp.Or(a.Service, serviceOf[a.Encounter.By])
 				stops.add(a)
 				verdicts.add(a)
 			}
@@ -124,14 +147,14 @@ func (h *Handler) sumTallies(searches []watchlist.Tally, since string, digits in
 		add(t.Tally)
 	}
 	for _, s := range stops {
-		add(watchlist.Tally{Month: watchlist.MonthOf(s.at), Post: s.post}, s)
+		add(watchlist.Tally{Month: watchlist.MonthOf(s.at), Post: s.post, Service: s.service}, s)
 	}
 	out := make([]periodSum, 0, len(sums))
 	for _, t := range sums {
 		out = append(out, *t)
 	}
 	slices.SortFunc(out, func(a, b periodSum) int {
-		return cmp.Or(cmp.Compare(a.Month, b.Month), cmp.Compare(a.Post, b.Post))
+		return cmp.Or(cmp.Compare(a.Month, b.Month), cmp.Compare(a.Post, b.Post), cmp.Compare(a.Service, b.Service))
 	})
 	return out, nil
 }
@@ -155,7 +178,7 @@ func rowOut(t *periodSum, now time.Time, exact bool) client.StatisticsRow {
 		HalfWithinS: int(within(0.5).Seconds()), NineTenthsWithinS: int(within(0.9).Seconds()),
 	}
 	out.Travellers, out.TravellersUnknown = travellersOut(t, now, round)
-	if t.Post == allPosts {
+	if t.Post == everyOffice {
 		out.Post, out.AllPosts = "", true
 	}
 	return out

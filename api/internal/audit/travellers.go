@@ -11,9 +11,9 @@ import (
 
 // stopOutcome is what has become of one referred traveller.
 type stopOutcome struct {
-	// at and post are those of the first search.
-	at   int64
-	post string
+	// at, post and service are those of the first search.
+	at            int64
+	post, service string
 	// mayBeListed tells that some lead was not ruled out.
 	mayBeListed, isHit, wasArrested bool
 }
@@ -27,7 +27,7 @@ func (all stopOutcomes) add(a *watchlist.Adjudication) {
 	}
 	s, isKnown := all[a.StopID()]
 	if !isKnown || a.Encounter.At < s.at {
-		s.at, s.post = a.Encounter.At, a.Encounter.Post
+		s.at, s.post, s.service = a.Encounter.At, a.Encounter.Post, a.Service
 	}
 	s.mayBeListed = s.mayBeListed || a.Status != watchlist.VerdictNotSamePerson
 	s.isHit = s.isHit || (a.Status == watchlist.VerdictConfirmed && !a.Document)
@@ -65,6 +65,7 @@ func (all stopTallies) add(a *watchlist.Adjudication) {
 	if !isCounted {
 		return
 	}
+	t.Service = a.Service
 	weight := 0 // An exercise yields to any real lead.
 	if t.Specimens == 0 {
 		weight = 1 + slices.Index([]watchlist.Verdict{

@@ -5,6 +5,7 @@ package e2e
 import (
 	"encoding/json"
 	"net/http"
+	"path/filepath"
 	"slices"
 	"testing"
 
@@ -72,4 +73,17 @@ func sumSearches(st client.Statistics) (sum int64) {
 		}
 	}
 	return sum
+}
+
+func TestE2EFiguresByService(t *testing.T) {
+	t.Parallel()
+	c := startNodes(t, clustertest.Options{Nodes: 1, Authority: "Police"})
+	police, customs := newKeyHolder(t, c, "--post", "Rosso"), newKeyHolder(t, c, "--post", "Rosso", "--service", "Douanes")
+	for _, who := range []*cli{police, customs, police} {
+		searchForNobody(who, c.URL(0))
+	}
+	v, file := newCLI(t, c), filepath.Join(t.TempDir(), "figures.csv")
+	v.ok("statistics", "--exact", "--by-year", "--to", file, "--lang", "fr")
+	v.has(string(readFile(t, file)), ";Rosso;Douanes;1;", ";Rosso;Police;2;", ";Tous les postes;Tous les services;3;")
+	v.fails(exitUsage, ".xlsx or .csv", "statistics", "--to", "figures.pdf")
 }

@@ -1,6 +1,7 @@
 package evidence
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"slices"
@@ -172,7 +173,7 @@ func (s *Service) nextCheckpoint(log heldLog, last watchlist.AuditCheckpoint, up
 	if len(events) == 0 {
 		return c, nil
 	}
-	events = tallySearches(cutAtGap(events), &c)
+	events = tallySearches(cutAtGap(events), &c, s.findHost())
 	end := &events[len(events)-1]
 	c.Checkpoint = watchlist.AuditCheckpoint{Node: log.id, First: events[0].Seq, Last: end.Seq, Until: end.Time}
 	return c, nil
@@ -189,22 +190,36 @@ func cutAtGap(events []watchlist.AuditEvent) []watchlist.AuditEvent {
 	return events
 }
 
-// tallySearches adds the searches among events to c, per month and post. It returns the events that fit into c.
-func tallySearches(events []watchlist.AuditEvent, c *command.Checkpoint) []watchlist.AuditEvent {
-	place := map[[2]string]int{}
+// findHost returns the service that runs the cluster, or "" while some member may not be able to count by service.
+func (s *Service) findHost() string {
+	if level, err := s.Cluster.Registry().Level(); err != nil || level < command.TalliesLevel {
+		return ""
+	}
+	return s.Cluster.Origin().Authority
+}
+
+// tallySearches sets the tallies of c to the searches among events, per month, post and service. host is the service of the events
+// that name none; without it, no service is recorded. It returns the events that fit into c.
+func tallySearches(events []watchlist.AuditEvent, c *command.Checkpoint, host string) []watchlist.AuditEvent {
+	c.Tallies = nil
+	place := map[[3]string]int{}
 	for i := range events {
 		t, ok := watchlist.TallySearch(&events[i])
 		if !ok {
 			continue
 		}
-		at, known := place[[2]string{t.Month, t.Post}]
+		if host != "" && len(events[i].Authority) <= watchlist.MaxShort {
+			t.Service = cmp.Or(events[i].Authority, host)
+		}
+		key := [3]string{t.Month, t.Post, t.Service}
+		at, known := place[key]
 		switch {
 		case known:
 			c.Tallies[at].Add(t)
 		case len(c.Tallies) == watchlist.MaxTallies:
 			return events[:i]
 		default:
-			place[[2]string{t.Month, t.Post}] = len(c.Tallies)
+			place[key] = len(c.Tallies)
 			c.Tallies = append(c.Tallies, t)
 		}
 	}
@@ -217,7 +232,7 @@ type tail struct {
 	CheckpointReply
 }
 
-// Searches counts the searches that all members and edge posts have answered, per month and post, and says how far each is
+// Searches counts the searches that all members and edge posts have answered, per month, post and service, and says how far each is
 // counted. Members are asked for the searches that are not in a checkpoint yet.
 func (s *Service) Searches(ctx context.Context) ([]watchlist.Tally, []Counted, error) {
 	for last := false; ; last = true {

@@ -42,7 +42,12 @@ func (s *Service) nextCopyCheckpoint(log heldLog, last watchlist.AuditCheckpoint
 		}
 	}
 	if log.isCounted() {
-		events = tallySearches(events, &c)
+		counted := tallySearches(events, &c, s.findHost())
+		if log.post != "" && len(counted) < len(events) {
+			// A post that makes up services must not make more checkpoints by it.
+			counted = tallySearches(events, &c, "")
+		}
+		events = counted
 	}
 	end := events[len(events)-1].Seq
 	*p = watchlist.AuditCheckpoint{Node: log.id, First: last.Last + 1, Last: end, Until: log.copy.ReadTime(end)}

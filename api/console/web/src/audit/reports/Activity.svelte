@@ -12,7 +12,8 @@
   const mayBeExact = session.may('statistics.exact')
   let rounded = $state(!mayBeExact)
   const query = $derived({ period: isMonthly ? 'month' : period, exact: !rounded || undefined })
-  const numbers = new Reading(async () => ({ by: query.period, ...(await answer(api.GET('/v1/statistics', { params: { query } }))) }))
+  const readNumbers = () => answer(api.GET('/v1/statistics', { params: { query } })) as Promise<Schemas['Statistics']>
+  const numbers = new Reading(async () => ({ by: query.period, ...(await readNumbers()) }))
   $effect(() => void numbers.look())
 
   const step = $derived(numbers.value?.rounded_to ?? 1)
@@ -54,12 +55,12 @@
   {#if mayBeExact}<label class="check"><input type="checkbox" bind:checked={rounded} /> {t('figures.publish')}</label>{/if}
 </div>
 <Shown of={numbers}>
-  {#snippet children({ by, nodes })}
+  {#snippet children({ by, nodes, by_service: services = [] })}
     {const late = $derived(nodes.filter((n) => !n.complete).map((n) => `${n.name} (${n.counted_until ? moment(n.counted_until) : '–'})`))}
     {const precision = $derived(step === 1 ? t('figures.exact') : t('figures.rounded', { n: step }))}
     {const caveats = $derived(late.length ? [precision, t('figures.late', { nodes: listed(late) })] : [precision])}
     {#if isMonthly}
-      <Month all={by === 'month' ? all : []} {caveats} {format} />
+      <Month all={by === 'month' ? all : []} {services} isExact={step === 1} {caveats} {format} />
     {:else}
       <Note tone={late.length ? 'warn' : 'calm'}>{step > 1 ? '≈ ' : ''}{caveats.join(' ')}</Note>
       <div class="halves">

@@ -8,19 +8,12 @@ export const monthStyle = `<style>
   h2 { margin: 0 0 3mm; font-size: 14pt }
   table { width: 100%; border-collapse: collapse; font: inherit }
   th, td { padding: 0 2mm; border-bottom: .2mm solid #999; text-align: end }
-  th:first-child { text-align: start }
+  th:first-child, th:nth-child(2) { text-align: start }
   tbody th { font-weight: 400 }
   tbody tr:last-child > * { border-top: .4mm solid; font-weight: 700 }
   p { margin: 2mm 0 }
   [hidden] { display: block; width: 80mm; height: 16mm; margin-inline-start: auto; padding: 1mm; border: .2mm solid }
 </style>`
-
-/** Writes rows as a spreadsheet opens them. A text that could pass for a formula gets an apostrophe. */
-export function writeCSV(rows: (string | number)[][], separator: string): Blob {
-  const quote = (cell: string | number): string =>
-    typeof cell === 'number' ? String(cell) : `"${cell.replace(/^\s*[=+\-@]/, "'$&").replaceAll('"', '""')}"`
-  return new Blob(['\ufeff', ...rows.map((row) => `${row.map(quote).join(separator)}\r\n`)], { type: 'text/csv' })
-}
 
 /** Returns a function that prints a page. The last one stays until its component goes. */
 export function makePrinter(): (html: string) => void {
