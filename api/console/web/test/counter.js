@@ -56,6 +56,7 @@ test('a typed card takes four taps and no scrolling', async () => {
   for (const [enter, text, date] of [
     [type, '230471', '1971-04-23'], [type, '3/4/05', '2005-04-03'], [type, '23/04/1971', '1971-04-23'],
     [type, '23\t04\t1971', '1971-04-23'], [paste, '23041971', '1971-04-23'], [paste, '23.04.71', '1971-04-23'],
+    [type, '00/00/1984', '1984'], [type, '00031984', '1984-03'], [type, '1984', '1984'], [paste, '2000', '2000'],
   ]) {
     await page.locator('#name').fill('Xavier Quintrell')
     await page.locator('#day').tap()

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { completeYear, splitTypedDate } from '../lib/dates'
+  import { completeYear, isSpreadYear, splitTypedDate } from '../lib/dates'
   import { t } from '../lib/words.svelte'
   import { traveller } from './traveller.svelte'
 
@@ -36,6 +36,8 @@
   }
   function finish() {
     isTyping = false
+    const { day, month, year } = traveller
+    if (!year && isSpreadYear(day, month)) Object.assign(traveller, { day: '', month: '', year: day + month })
     traveller.year = completeYear(traveller.year)
   }
 </script>

@@ -5,7 +5,7 @@ import { findsMore, mayHaveRuledOut } from '../camera/unseen'
 import { findPhotoCue, readOutcome } from '../lead/outcome'
 import type { VerdictForm } from '../lead/verdict.svelte'
 import { Refused, type Schemas, Unreachable } from '../lib/api'
-import { completeYear } from '../lib/dates'
+import { completeYear, dropZeros } from '../lib/dates'
 import { playOutcome } from '../lib/sound'
 import type { DocumentReading } from '../page/read'
 import { findZone } from '../reader/lines'
@@ -162,13 +162,13 @@ class Traveller {
   }
 
   get birth() {
-    const two = (s: string) => s.trim().padStart(2, '0')
-    return [completeYear(this.year), this.month.trim() && two(this.month), this.day.trim() && two(this.day)].filter(Boolean).join('-')
+    const known = [this.month, this.day].map(dropZeros).filter(Boolean)
+    return [completeYear(this.year), ...known.map((part) => part.padStart(2, '0'))].filter(Boolean).join('-')
   }
 
   /** A date that the calendar has, or none at all. */
   get goodBirth() {
-    const [y, m, d] = [completeYear(this.year), this.month, this.day].map((s) => s.trim())
+    const [y, m, d] = [completeYear(this.year).trim(), dropZeros(this.month), dropZeros(this.day)]
     if (!y && !m && !d) return true
     if (!/^(18|19|20)\d\d$/.test(y ?? '') || (d && !m)) return false
     const [month, day] = [Number(m || 1), Number(d || 1)]

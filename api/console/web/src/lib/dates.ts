@@ -30,6 +30,12 @@ export function completeYear(year: string): string {
   return (2000 + Number(year) > new Date().getFullYear() ? '19' : '20') + year
 }
 
+/** Papers print 00 for an unknown day or month, which this turns into ''. */
+export const dropZeros = (part: string): string => part.trim().replace(/^0+$/, '')
+
+/** Whether the day and month of a birth without its year can only be that year, typed into the first box. 2003 may be 20 March. */
+export const isSpreadYear = (day: string, month: string): boolean => /^(19|20)(00|1[3-9]|[2-9]\d)$/.test(day + month)
+
 /** Splits text that was typed into the day (0), month (1) or year (2) into that part and the next ones, and counts those that are whole. */
 export function splitTypedDate(text: string, first: number) {
   const parts: string[] = []

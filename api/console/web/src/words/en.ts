@@ -167,7 +167,7 @@ const en: Words = {
   'person.place.hint': 'It counts only with the date of birth above.',
   'person.read.parents': 'Parents read from a document',
   'person.read.birth_place': 'Place read from a document',
-  'person.badbirth': 'There is no such date, or the year is missing.',
+  'person.badbirth': 'There is no such date, or the box Year is empty.',
   'papers.title': 'Document’s photo, countries and sex',
   'papers.photo': 'Document’s photo',
   'papers.photo.add': 'Add the document’s photo',

@@ -169,7 +169,7 @@ const fr = {
   'person.place.hint': 'Compté seulement avec la date de naissance ci-dessus.',
   'person.read.parents': 'Parents lus sur un document',
   'person.read.birth_place': 'Lieu lu sur un document',
-  'person.badbirth': 'Cette date n’existe pas, ou l’année manque.',
+  'person.badbirth': 'Cette date n’existe pas, ou la case Année est vide.',
   'papers.title': 'Photo du document, pays et sexe',
   'papers.photo': 'Photo du document',
   'papers.photo.add': 'Ajouter la photo du document',

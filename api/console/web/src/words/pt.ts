@@ -167,7 +167,7 @@ const pt: Words = {
   'person.place.hint': 'Só conta com a data de nascimento acima.',
   'person.read.parents': 'Pais lidos num documento',
   'person.read.birth_place': 'Local lido num documento',
-  'person.badbirth': 'Esta data não existe, ou falta o ano.',
+  'person.badbirth': 'Esta data não existe, ou a caixa Ano está vazia.',
   'papers.title': 'Foto do documento, países e sexo',
   'papers.photo': 'Foto do documento',
   'papers.photo.add': 'Juntar a foto do documento',
