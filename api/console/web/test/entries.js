@@ -4,14 +4,14 @@ import { test } from 'node:test'
 import { press } from './browser.js'
 import { acceptCosts } from './costs.js'
 import { admin, describe, pictures } from './officeseat.js'
-import { findChanges } from './person.js'
+import { editTab, findChanges } from './person.js'
 import { openTab } from './stop.js'
 import { fr, held, password, world } from './world.js'
 
 test('an entry that comes late does not take the place of the one that is changed', async () => {
   const [late, other] = [await world.cluster.entry({ names: [{ kind: 'primary', full: 'Ousmane Xardo' }] }), await world.cluster.entry({ names: [{ kind: 'primary', full: 'Penda Xoulé' }] })]
   const { page, context, wrong } = await admin('Personnes')
-  const change = (id) => page.evaluate((at) => (location.hash = at), `#/entries/${id}%2Fedit`)
+  const change = (id) => page.evaluate((at) => (location.hash = at), `#/entries/${id}%2Fedit-identity`)
   const at = (u) => u.pathname === `/v1/entries/${late.id}`
   const go = await held(page, at)
   const asked = page.waitForRequest((r) => at(new URL(r.url())))
@@ -58,7 +58,7 @@ test('a new entry that is half typed is still there when another one was changed
   const { page, context, wrong } = await admin('Personnes')
   await page.getByRole('link', { name: 'Nouvelle fiche' }).click()
   await describe(page, 'Moussa Xamitié')
-  await page.evaluate((at) => (location.hash = at), `#/entries/${other.id}%2Fedit`)
+  await page.evaluate((at) => (location.hash = at), `#/entries/${other.id}%2Fedit-identity`)
   await page.getByRole('form', { name: 'Modifier la fiche' }).waitFor()
   const name = page.getByLabel('Nom complet')
   await name.waitFor()
@@ -115,7 +115,7 @@ test('parents, warnings and contact are typed, shown, kept by another change, an
   await press(page, 'Continuer')
   await page.getByRole('heading', { name: 'Lansana XOUMAH' }).waitFor()
   assert.match(await page.locator('dl.told').first().innerText(), /Père\s+Sékou\s+Mère\s+Mabinty BANGOURA[^]*Armé[^]*Permanence, 800 00 17/)
-  await page.getByRole('link', { name: 'Modifier', exact: true }).click()
+  await editTab(page, 'Mandat')
   await page.getByLabel('Risque de fuite').check()
   await press(page, 'Enregistrer')
   await page.getByRole('heading', { name: 'Ce que dit la fiche' }).waitFor()
@@ -152,13 +152,12 @@ test('births, dates, countries and numbers are read as people type them, and a r
   const year = new Date().getUTCFullYear() + 2
   await page.getByRole('link', { name: 'Nouvelle fiche' }).click()
   await describe(page, 'Gora XIAM')
-  await page.getByText('Documents', { exact: true }).last().click()
+  await press(page, 'Ajouter un document')
   await field('Naissance').fill('31/02/1980')
   await field('Nationalités').fill('Sénégalaise')
   await field('Numéro').fill('CNI n° 1751198001234')
   await field('Pays émetteur').fill('NIG')
   await field('Expire le').fill('03/04/2031')
-  await page.getByText(/^Décidée le .*, fin le /).click()
   await field('Fin').fill(`${year}`)
   await press(page, 'Continuer')
   await refusal('Naissance', 'Cette date n’existe pas').waitFor()
@@ -169,7 +168,7 @@ test('births, dates, countries and numbers are read as people type them, and a r
   await field('Pays émetteur').fill('Sénégal')
   await field('Fin').fill(`12 mars ${year}`)
   await press(page, 'Continuer')
-  await page.getByRole('link', { name: 'Modifier', exact: true }).click()
+  await editTab(page, 'Identité et photos')
   await field('Nationalités').fill('SEN, gambienne')
   await press(page, 'Enregistrer')
   await page.getByRole('heading', { name: 'Ce que dit la fiche' }).waitFor()

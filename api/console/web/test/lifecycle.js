@@ -274,7 +274,7 @@ test('a duplicate is merged with its referral, and so is a draft from its check'
   await dialog.getByLabel('Motif').fill('Déjà inscrit')
   await press(dialog, 'Fusionner')
   await owner.getByRole('heading', { name: stays.full, level: 1 }).waitFor()
-  await openTab(owner, 'Identité et photos')
+  await openTab(owner, 'Mandat')
   await owner.getByText('Brigade de Podor').waitFor()
 })
 

@@ -4,7 +4,7 @@ import { test } from 'node:test'
 import { accessible, press, shot, sizes } from './browser.js'
 import { portraits } from './cluster.js'
 import { admin, describe, pictures } from './officeseat.js'
-import { act, findChanges, findStatus, openList } from './person.js'
+import { act, editTab, findChanges, findStatus, openList } from './person.js'
 import { openTab } from './stop.js'
 import { fr, held, seated, world } from './world.js'
 
@@ -120,17 +120,16 @@ test('an entry tells who changed what, from what to what; erased, it leaves a no
   await press(page, 'Continuer')
   await page.getByRole('heading', { name: 'Ndeye Xalissa' }).waitFor()
   const { pathname: id } = new URL(page.url().replace('#/entries', ''))
-  await page.getByRole('link', { name: 'Modifier' }).click()
-  await page.getByLabel('Nom de famille').fill('XALISSA')
+  await editTab(page, 'Identité et photos')
   await page.getByLabel('Nom complet').fill('Ndèye XALISSA')
-  await page.getByLabel('Infraction').fill('Faux documents')
+  await page.getByLabel('Père').fill('Alpha')
   await press(page, 'Enregistrer')
   await page.getByRole('heading', { name: 'Ce que dit la fiche' }).waitFor()
   await openTab(page, 'Modifications')
   const change = findChanges(page).first()
-  await change.getByText('Faux documents').waitFor()
+  await change.getByText('Alpha').waitFor()
   const said = await change.innerText()
-  for (const value of ['fatou.sarr', 'Ndeye Xalissa', 'Ndèye XALISSA', 'Transport de migrants']) assert.ok(said.includes(value), `${value} in ${said}`)
+  for (const value of ['fatou.sarr', 'Ndeye Xalissa', 'Ndèye XALISSA']) assert.ok(said.includes(value), `${value} in ${said}`)
   await findChanges(page).filter({ hasText: 'Création' }).waitFor()
   await openTab(page, 'Consultations')
   await page.getByText('Événements comptés').click()
@@ -178,7 +177,7 @@ test('an answer that is lost costs no second entry, and a change of somebody els
   const { items } = await world.cluster.vigie('entry', 'list')
   assert.equal(items.filter((e) => e.names[0].full === 'Fodé CAMARA').length, 1)
 
-  await page.getByRole('link', { name: 'Modifier' }).click()
+  await editTab(page, 'Mandat')
   await page.getByLabel('Infraction').fill('Traite des personnes')
   const last = `${new Date().getUTCFullYear() + 1}-12-31T23:59:59Z`
   const status = await page.evaluate(async (expires_at) => {
@@ -272,20 +271,22 @@ test('nobody is entered twice by accident, and nobody kept longer without a reas
   const { page, context } = await admin('Personnes')
   await page.getByRole('link', { name: 'Nouvelle fiche' }).click()
   await describe(page, 'Ibrahima CONDÉ')
-  await page.getByText('Documents', { exact: true }).last().click()
+  await press(page, 'Ajouter un document')
   await page.getByRole('group', { name: 'Document 1' }).getByLabel('Numéro').fill('O00098765')
   await page.getByRole('group', { name: 'Document 1' }).getByLabel('Pays émetteur').fill('GIN')
   await press(page, 'Continuer')
   await page.getByRole('heading', { name: 'Une autre fiche a le même document' }).waitFor()
+  await page.getByRole('link', { name: /^Sékou CONDÉ/ }).waitFor()
   await press(page, 'Ce sont deux personnes')
+  assert.doesNotMatch(await page.locator('main').innerText(), /SEN-[0-9a-f]{8}/)
   await page.getByLabel(/^Pourquoi ce n’est pas la personne/).fill('Le passeport a été prêté par un cousin')
   await accessible(page, 'two people')
   await press(page, 'Continuer')
   await page.getByRole('heading', { name: 'Ibrahima CONDÉ' }).waitFor()
 
   await openList(page)
-  await page.getByRole('link', { name: 'Sékou CONDÉ' }).click()
-  await page.getByRole('link', { name: 'Modifier' }).click()
+  await page.getByRole('link', { name: 'Sékou CONDÉ', exact: true }).click()
+  await editTab(page, 'Mandat')
   await page.getByLabel('Fin', { exact: true }).fill(`${new Date().getUTCFullYear() + 3}-06-01`)
   await press(page, 'Enregistrer')
   await page.getByText('Il y a des champs à corriger.').waitFor()

@@ -1,5 +1,5 @@
 // Finds the parts of a wanted person's page and of Today, in French.
-import { chooseInMenu } from './stop.js'
+import { chooseInMenu, openTab } from './stop.js'
 
 /** Chooses an act in the page's menu, by the beginning of its name. */
 export const act = (page, name) => chooseInMenu(page, new RegExp(`^${name}`))
@@ -8,3 +8,10 @@ export const findHappenings = (page) => page.getByRole('list', { name: 'Ce qui e
 export const findChanges = (page) => page.getByRole('region', { name: /^Historique/ }).getByRole('listitem')
 export const findTasks = (page) => page.getByRole('region', { name: 'À faire' })
 export const openList = (page) => page.getByRole('navigation').getByRole('link', { name: 'Personnes', exact: true }).click()
+
+/** Opens the form of one tab. */
+export async function editTab(page, name) {
+  await openTab(page, name)
+  await page.getByRole('tab', { name, selected: true }).waitFor()
+  await page.getByRole('tabpanel').getByRole('link', { name: /^(Modifier|Ajouter)$/ }).click()
+}

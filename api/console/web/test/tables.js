@@ -3,8 +3,10 @@ import assert from 'node:assert/strict'
 import { readFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { test } from 'node:test'
+import { strFromU8, unzipSync } from 'fflate'
 import { accessible, fits, shot, tablet } from './browser.js'
 import { patience } from './cluster.js'
+import { editTab } from './person.js'
 import { fr, password, seated, until, world } from './world.js'
 
 const { cluster } = world
@@ -100,8 +102,9 @@ test('an old ticket is found, and the month counts a traveller with two warrants
 
   await visit('figures/month')
   const download = page.waitForEvent('download')
-  await press('Télécharger en CSV')
-  assert.match(await readFile(await (await download).path(), 'utf8'), /"Rosso";56;56;55;1;1\r\n"Tous les postes";100;56;55;1;1/)
+  await press('Télécharger le tableau')
+  const cells = strFromU8(unzipSync(await readFile(await (await download).path()))['xl/worksheets/sheet1.xml']).replace(/(<[^>]+>)+/g, ';')
+  assert.match(cells, /;Rosso;Tous les services;56;56;55;1;1;.*;Tous les postes;Tous les services;100;56;55;1;1;/)
   const { rows: byPost } = await cluster.vigie('statistics', '--exact', '--month', inDays(0).slice(0, 7))
   assert.deepEqual(byPost.at(-1).travellers, { referred: 56, cleared: 55, hits: 1, arrests: 1 })
   await page.evaluate(() => (window.print = () => {}))
@@ -253,7 +256,7 @@ test('a list keeper opens each of his screens, and meets no refusal', async () =
   await signIn.click()
   await keeper.page.getByRole('navigation').getByRole('link', { name: 'Personnes' }).click()
   await keeper.page.locator('.data tbody a').first().click()
-  await keeper.page.getByRole('link', { name: 'Modifier', exact: true }).click()
+  await editTab(keeper.page, 'Mandat')
   const screens = await keeper.page.getByRole('navigation').getByRole('link').all()
   assert.equal(screens.length, 5)
   for (const screen of screens) {

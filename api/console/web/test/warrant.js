@@ -35,18 +35,15 @@ async function typeWarrant(reference) {
   await findField('Consigne').selectOption('arrest')
 }
 
-test('a fault opens its fold, and saving runs the check on a draft that alerts nobody', async () => {
+test('a fault stands at its field, and saving runs the check on a draft that alerts nobody', async () => {
   await typeWarrant('DKR-1')
-  assert.equal(await page.locator('main details[open]').count(), 0)
+  assert.equal(await page.locator('main details').count(), 0)
   await inspectSizes('warrant-form')
-  const fold = page.getByText('Alias, autres dates')
-  await fold.click()
-  await findField('Au plus tard').fill('31/02/1988')
-  await fold.click()
+  await findField('Naissance').fill('31/02/1988')
   await findButton('Continuer').click()
   await page.locator('[aria-invalid]').waitFor()
   await inspectSizes('warrant-fault')
-  await findField('Au plus tard').fill('')
+  await findField('Naissance').fill('14/03/1987')
   await findButton('Continuer').click()
   await page.getByText('Aucune fiche active ne ressemble').waitFor()
   await inactive.waitFor()
@@ -73,6 +70,8 @@ test('the check offers to link a second warrant', async () => {
   await dialog.getByRole('button', { name: 'Lier à une fiche' }).click()
   await page.getByRole('link', { name: 'DKR-1' }).waitFor()
   await findButton('Activer la fiche').waitFor()
+  await findStatus(page, 'Un autre mandat est en vigueur').waitFor()
+  assert.equal(await findStatus(page, 'Active').count(), 0)
   assert.equal(await findButton('Même personne, autre affaire').count(), 0)
   await findButton('Activer la fiche').click()
   await findStatus(page, 'Active').waitFor()

@@ -9,6 +9,7 @@
   import { isOwn } from '../office/owner'
   import { pageSize, type Query } from '../office/table/place.svelte'
   import Status from '../person/Status.svelte'
+  import { nameEntry } from '../person/told'
   import { awaitsActivation, conditions, missesNewPassport } from './alerts/counts'
   import Export from './export/Export.svelte'
   import { hasEnded, listWarrants, loadPersons, type Person, place, readSelection, type Selection } from './list'
@@ -73,7 +74,7 @@
   ] as const).flatMap(([isOffered, icon, label, page]) =>
     isOffered ? [{ icon, label, run: () => (location.hash = to('entries', page)) }] : []))
 
-  const namePerson = ({ lead }: Person): string => lead.names[0]?.full ?? t('entries.unnamed')
+  const namePerson = ({ lead }: Person): string => nameEntry(lead)
   const nameSelectable = (person: Person): string | undefined => (person.own.length ? namePerson(person) : undefined)
   const nameOwner = ({ origin }: Entry) =>
     origin && cluster.value && !isOwn(origin, cluster.value) && `${country(origin.country)}, ${origin.authority}`

@@ -72,7 +72,6 @@
 
 <div class="does">
   {#if mayChange(entry)}
-    {#if entry.status !== 'withdrawn'}<a class="button" href={to('entries', `${entry.id}/edit`)}>{t('entry.edit')}</a>{/if}
     <ActionMenu {items} label={t('person.acts')} />
   {:else if isForeign(entry) && session.may('cluster.manage')}
     <Decide id={entry.id} name={entry.names[0]?.full ?? entry.id} decision="refuse"

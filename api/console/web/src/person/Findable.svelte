@@ -2,6 +2,7 @@
 <script lang="ts">
   import { conditions, missesNewPassport } from '../list/alerts/counts'
   import { advice, Card, country, listed, Row, t, to } from '../office/kit'
+  import { isOwnerUnknown } from './told'
   import { mayChange, type Wanted } from './wanted.svelte'
 
   let { wanted }: { wanted: Wanted } = $props()
@@ -36,12 +37,15 @@
   })
 </script>
 
-{#if wanted.isWhole && (byName || !wanted.inForce.length)}
+{#if wanted.isWhole && (byName || wanted.inForce.every(isOwnerUnknown))}
   <Card title={t('findable.title')}>
     <ul class="rows">
       {#if byName}
         {const isSure = $derived(!missesNewPassport(byName.alerts) && !byName.relies_on_word)}
-        <Row tone={isSure ? 'good' : 'warn'} title={t('findable.name')} note={nameNote} href={isSure ? undefined : findTab('edit')} />
+        <Row tone={isSure ? 'good' : 'warn'} title={t('findable.name')} note={nameNote}
+          href={isSure ? undefined : findTab('edit-identity')} />
+      {:else if wanted.inForce.length}
+        <Row tone="plain" title={t('person.unknown')} note={t('person.unknown.help')} href={findTab('edit-identity')} />
       {:else}
         <Row tone="plain" title={t('no')} note={t('findable.never')} />
       {/if}

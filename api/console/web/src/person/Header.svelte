@@ -5,6 +5,7 @@
   import { advice, country, Icon, listed, type Schemas, session, t, Tag, wordBirths } from '../office/kit'
   import Status from './Status.svelte'
   import { looks, namePlace } from './stops'
+  import { isOwnerUnknown, nameEntry } from './told'
   import { isForeign, type Wanted } from './wanted.svelte'
 
   let { wanted, entry, children }: { wanted: Wanted; entry: Schemas['Entry']; children: Snippet } = $props()
@@ -34,10 +35,12 @@
     {:else}<Icon of={UserRound} />{/if}
   </span>
   <div class="who">
-    <h1><bdi>{entry.names[0]?.full ?? t('entries.unnamed')}</bdi></h1>
+    <h1><bdi>{nameEntry(entry)}</bdi></h1>
     <p class="hint">{#each facts as fact, i (i)}{i ? ' · ' : ''}<bdi>{fact}</bdi>{/each}</p>
     <p class="tags">
-      <Status of={(wanted.inForce[0] ?? entry).status} />
+      <Status of={entry.status} />
+      {#if entry.status !== 'active' && wanted.inForce.length}<Tag tone="warn">{t('person.elsewhere')}</Tag>{/if}
+      {#if isOwnerUnknown(entry) && !entry.limited}<Tag tone="plain">{t('person.unknown')}</Tag>{/if}
       {#each whereabouts as stop (stop.id)}
         <Tag tone={looks[stop.outcome][1]} icon={stop.outcome === 'held' ? Lock : undefined}>{advice(stop.title)} · {namePlace(stop)}</Tag>
         {#each stop.in_favour ?? [] as line, i (i)}<Tag tone="favour" icon={EqualNot}>{advice(line)}</Tag>{/each}
@@ -63,7 +66,7 @@
   .likeness { display: grid; place-items: center; width: 5.4rem; height: 6.6rem; overflow: hidden; border-radius: var(--radius); }
   .likeness { background: var(--rule); color: var(--soft); font-size: 2.4rem; }
   img { width: 5.4rem; height: 6.6rem; object-fit: cover; }
-  .who { flex: 1 1 11rem; min-width: 0; overflow-wrap: anywhere; }
+  .who { flex: 1 1 8rem; min-width: 0; overflow-wrap: anywhere; }
   .who h1, .hint { margin: 0; }
   .hint { font-size: inherit; }
 </style>

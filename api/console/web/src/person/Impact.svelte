@@ -7,6 +7,7 @@
   import type Acts from './Acts.svelte'
   import NameAlerts from './NameAlerts.svelte'
   import { often } from './often'
+  import { isOwnerUnknown } from './told'
 
   // The check of one revision. A draft is checked at once; whoever brings a suspended entry back says why.
   let { entry, acts, reread }: { entry: Schemas['Entry']; acts: Acts; reread: () => unknown } = $props()
@@ -51,7 +52,8 @@
   {:else}
     {const duplicates = $derived(current.duplicates.filter((id) => !isLinked(id)))}
     {const alike = $derived(current.alike.filter((c) => !isLinked(c.entry_id)))}
-    {#if current.indistinct}<NameAlerts impact={current} />{:else}<Condition entry={current} />{/if}
+    {#if isOwnerUnknown(entry)}<p>{t('person.unknown.help')}</p>
+    {:else if current.indistinct}<NameAlerts impact={current} />{:else}<Condition entry={current} />{/if}
     {#if current.faces.length}
       {const expected = $derived(t('impact.alerts', { often: often(current.alerts_per_day), n: number(current.travellers_per_day) }))}
       {#if common(current)}<Note>{expected} {t('impact.common')}</Note>{:else}<p>{expected}</p>{/if}
@@ -69,17 +71,17 @@
             <Candidate candidate={c} />
             <div class="does">
               <a class="button" href={to('entries', c.entry_id)}>{t('entry.open')}</a>
-              {#if c.origin?.country === entry.origin.country}
+              {#if duplicates.includes(c.entry_id) && c.origin?.country === entry.origin.country}
                 <button type="button" onclick={() => acts.ask('link', c.entry_id)}>{t('twice.same')}</button>
               {/if}
-              {#if isSameOwner(c.origin, entry.origin)}
+              {#if duplicates.includes(c.entry_id) && !entry.other_warrants?.length && isSameOwner(c.origin, entry.origin)}
                 <button type="button" onclick={() => acts.ask('merge', c.entry_id)}>{t('merge.into')}</button>
               {/if}
             </div>
           </li>
         {/each}
       </ol>
-    {:else if !current.alike.length}<Note tone="good">{t('impact.alone')}</Note>{/if}
+    {:else if !current.alike.length && !isOwnerUnknown(entry)}<Note tone="good">{t('impact.alone')}</Note>{/if}
   {/if}
   {#if current || fails}
     {#if fails}<p>{t('impact.without')}</p>{/if}

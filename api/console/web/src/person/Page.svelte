@@ -7,13 +7,13 @@
   import PostsToCall from './ending/PostsToCall.svelte'
   import Facts from './Facts.svelte'
   import Findable from './Findable.svelte'
-  import Edit, { warnings } from './form/Edit.svelte'
+  import { hasUnsaved, warnings } from './form/Edit.svelte'
   import Header from './Header.svelte'
   import History from './History.svelte'
-  import Identity from './Identity.svelte'
   import Impact from './Impact.svelte'
   import Looks from './Looks.svelte'
-  import Sharing from './Sharing.svelte'
+  import Part from './Part.svelte'
+  import { isPart } from './parts'
   import Task from './Task.svelte'
   import Timeline from './Timeline.svelte'
   import { mayChange, Wanted } from './wanted.svelte'
@@ -22,13 +22,14 @@
 
   let { id, tab }: { id: string; tab: string } = $props()
   const wanted = untrack(() => new Wanted(id))
-  const isEditing = $derived(tab === 'edit')
+  const isEditing = $derived(tab.startsWith('edit-'))
   let acts = $state<Acts>()
   let check = $state<Impact>()
   void wanted.look()
 
   const listTabs = (e: Schemas['Entry']) => [
-    '', 'identity', ...(mayChange(e) ? ['sharing', 'history'] : []), ...(session.may('audit.read') ? ['looks'] : []),
+    '', 'identity', 'documents', 'objects', 'warrant',
+    ...(mayChange(e) ? ['sharing', 'history'] : []), ...(session.may('audit.read') ? ['looks'] : []),
   ].map((key): [string, string] => [key, t(`tab.${(key || 'overview') as 'overview'}`)])
   const findAddress = (entry: string, key: string) => to('entries', key ? `${entry}/${key}` : entry)
   /** Whether no other part of the page gives this warning. */
@@ -58,7 +59,8 @@
     {#if mayChange(e) && awaitsActivation(e) && !isEditing && acts}
       {#key e.revision}<Impact bind:this={check} entry={e} {acts} reread={() => wanted.look()} />{/key}
     {/if}
-    <PageTabs label={t('entry.title')} tabs={listTabs(e)} asked={isEditing ? 'identity' : tab} address={(key) => findAddress(id, key)}>
+    <PageTabs label={t('entry.title')} tabs={listTabs(e)} asked={tab.replace(/^edit-/, '')}
+      address={(key) => findAddress(id, hasUnsaved(id, key) ? `edit-${key}` : key)}>
       {#snippet children(shown)}
         {#if shown && wanted.warrants.length > 1}
           <p class="does warrants">
@@ -68,9 +70,7 @@
             {/each}
           </p>
         {/if}
-        {#if isEditing && mayChange(e)}<Edit {id} saved={() => wanted.look()} />
-        {:else if shown === 'identity'}<Identity entry={e} changed={() => wanted.look()} />
-        {:else if shown === 'sharing'}<Sharing entry={e} />
+        {#if isPart(shown)}<Part entry={e} part={shown} {isEditing} changed={() => wanted.look()} />
         {:else if shown === 'history'}<History {id} revision={e.revision} />
         {:else if shown === 'looks'}<Looks {id} />
         {:else}{@render overview(e)}{/if}

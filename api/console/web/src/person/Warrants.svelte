@@ -2,6 +2,7 @@
 <script lang="ts">
   import { day, join, Row, t, Tag, to } from '../office/kit'
   import Status from './Status.svelte'
+  import { isOwnerUnknown } from './told'
   import { isForeign, type Wanted } from './wanted.svelte'
 
   let { wanted }: { wanted: Wanted } = $props()
@@ -14,7 +15,8 @@
     {const dates = $derived(t('person.dates', { review: day(e.review_by), end: day(e.expires_at) }))}
     <Row title={join(e.case_reference, e.offence) || t(`category.${e.category}`)} note={join(e.origin.authority, isActive && dates)}
       href={e.id === wanted.id ? undefined : to('entries', e.id)}>
-      {#if isActive}<Tag tone={e.action === 'arrest' ? 'danger' : 'calm'}>{t(`action.${e.action}`)}</Tag>
+      {#if isActive && isOwnerUnknown(e) && !e.limited}<Tag tone="plain">{t('person.unknown')}</Tag>
+      {:else if isActive}<Tag tone={e.action === 'arrest' ? 'danger' : 'calm'}>{t(`action.${e.action}`)}</Tag>
       {:else}<Status of={e.status} />{/if}
     </Row>
   {/each}

@@ -19,6 +19,15 @@ const paper = (d: Schemas['Document']) => ({
   note: [t(`document.${d.type}`), d.issuer && country(d.issuer), d.expiry && t('document.until', { date: date(d.expiry) }), d.status && d.status !== 'valid' && t(`document.status.${d.status}`)].filter(Boolean).join(', '),
 })
 
+/** Names an entry by its person or, while the owner is unknown, by its vehicle, boat or phone. */
+export function nameEntry({ names, objects }: Pick<Said, 'names' | 'objects'>): string {
+  return names?.[0]?.full ?? (objects?.[0] ? `${t(`object.${objects[0].kind}`)} ${objects[0].value}` : t('entries.unnamed'))
+}
+
+/** Whether an entry has objects, and nothing with which a traveller could be compared. */
+export const isOwnerUnknown = (e: Schemas['Entry']): boolean =>
+  !!e.objects?.length && !e.names.length && !e.documents?.length && e.faces.every(({ model }) => model === 'picture_only')
+
 /** What an entry says, field by field, in words. */
 export function told(e: Said): Told[] {
   const all: [Key, Line[]][] = [
@@ -45,8 +54,8 @@ export function told(e: Said): Told[] {
     ['column.review_by', e.review_by ? [{ text: day(e.review_by) }] : []],
     ['entry.expires', e.expires_at ? [{ text: day(e.expires_at) }] : []],
     ['entry.extensions', (e.extensions ?? []).map((x) => ({ text: x.assessment, note: t('entry.extended', { at: day(x.at), until: day(x.expires_at) }) }))],
-    ['column.distinct_from', (e.distinct_from ?? []).map((d) => ({ text: d.reason, note: d.entry }))],
-    ['column.same_person_as', some(e.same_person_as)],
+    ['column.distinct_from', many(e.distinct_from?.map((d) => d.reason))],
+    ['column.same_person_as', some(e.same_person_as && t('link.other'))],
     ['entry.facts', some(e.facts)],
     ['column.assessments', some(e.assessments)],
     ['column.releasable_to', many(e.releasable_to?.map(country))],

@@ -3,6 +3,7 @@
   import { advice, answer, api, Form, Input, Note, Refused, type Schemas, Sending, t, to } from '../../office/kit'
   import End from '../../person/ending/End.svelte'
   import Facts from '../../person/Facts.svelte'
+  import { nameEntry } from '../../person/told'
   import { instant, through } from '../../person/form/draft.svelte'
   import { describePlace } from '../../person/stops'
   import InFavour from '../../stop/InFavour.svelte'
@@ -63,7 +64,7 @@
 
 <div class="halves">
   <section class="panel">
-    <h2><a href={to('entries', entry.id)}><bdi>{entry.names[0]?.full ?? t('entries.unnamed')}</bdi></a></h2>
+    <h2><a href={to('entries', entry.id)}><bdi>{nameEntry(entry)}</bdi></a></h2>
     {#if due.arrests?.some((stop) => stop.held_twice)}<Note role="alert"><strong>{t('due.twice')}</strong></Note>{/if}
     {#each due.arrests ?? [] as stop (stop.id)}
       <Note>

@@ -1,9 +1,10 @@
 <script lang="ts">
-  import { Fold, Input, listActions, listCategories, t } from '../../office/kit'
+  import { Input, listActions, listCategories, t } from '../../office/kit'
   import Ticks from '../../ui/Ticks.svelte'
   import { type Draft, safetyWarnings } from './draft.svelte'
 
-  let { draft }: { draft: Draft } = $props()
+  /** isShort leaves the longer texts to the page of the new entry. */
+  let { draft, isShort }: { draft: Draft; isShort: boolean } = $props()
 </script>
 
 <Input label={t('column.category')} at="/category" required bind:value={draft.category} options={listCategories()} />
@@ -18,20 +19,17 @@
 <Input label={t('column.offence')} at="/offence" required bind:value={draft.offence} maxlength={4000} />
 <Input label={t('column.legal_basis')} at="/legal_basis" required bind:value={draft.basis} maxlength={4000} hint={t('edit.basis.hint')} />
 <Input label={t('column.case_reference')} at="/case_reference" required bind:value={draft.reference} maxlength={200} />
-<Fold title={t('edit.dates', { from: draft.issued, to: draft.expires })} filled={!!draft.id}>
-  <div class="grid">
-    <Input label={t('entry.issued')} at="/issued" required bind:value={draft.issued} maxlength={100} />
-    <Input label={t('column.review_by')} at="/review_by" required bind:value={draft.review} maxlength={100}
-      onchange={() => draft.typed.readAhead('future_day', draft.review)} />
-    <Input label={t('entry.expires')} at="/expires_at" required bind:value={draft.expires} maxlength={100}
-      onchange={() => draft.typed.readAhead('future_day', draft.expires)} />
-  </div>
-</Fold>
-<Fold title={t('edit.more')} filled={!!(draft.facts || draft.assessments || draft.caveats || draft.releasable || draft.specimen)}>
-  <Input label={t('entry.facts')} at="/facts" rows={3} bind:value={draft.facts} maxlength={4000} hint={t('edit.facts.hint')} />
-  <Input label={t('column.assessments')} at="/assessments" rows={3} bind:value={draft.assessments} maxlength={4000} hint={t('edit.assessments.hint')} />
+<div class="grid">
+  <Input label={t('entry.issued')} at="/issued" required bind:value={draft.issued} maxlength={100} />
+  <Input label={t('column.review_by')} at="/review_by" required bind:value={draft.review} maxlength={100}
+    onchange={() => draft.typed.readAhead('future_day', draft.review)} />
+  <Input label={t('entry.expires')} at="/expires_at" required bind:value={draft.expires} maxlength={100}
+    onchange={() => draft.typed.readAhead('future_day', draft.expires)} />
+</div>
+{#if !isShort}
   <Input label={t('column.caveats')} at="/caveats" rows={2} bind:value={draft.caveats} hint={t('edit.caveats.hint')} />
-  <Input label={t('column.releasable_to')} at="/releasable_to" bind:value={draft.releasable} maxlength={400}
-    hint={draft.typed.nameCountries('countries', draft.releasable) || t('edit.releasable.hint')} />
-  <label class="check"><input type="checkbox" bind:checked={draft.specimen} /> {t('edit.specimen')}</label>
-</Fold>
+  <Input label={t('entry.facts')} at="/facts" rows={3} bind:value={draft.facts} maxlength={4000} hint={t('edit.facts.hint')} />
+  <Input label={t('column.assessments')} at="/assessments" rows={3} bind:value={draft.assessments} maxlength={4000}
+    hint={t('edit.assessments.hint')} />
+{/if}
+<label class="check"><input type="checkbox" bind:checked={draft.specimen} /> {t('edit.specimen')}</label>

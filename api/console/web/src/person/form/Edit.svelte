@@ -1,20 +1,23 @@
 <script lang="ts" module>
   import { warnBeforeUnload } from '../../office/parts/unsaved'
-  import { Draft } from './draft.svelte'
+  import type { Part } from '../parts'
+  import { Draft, makeDocument, makeObject } from './draft.svelte'
 
-  type Kept = { draft: Draft; base: import('../../lib/api').Schemas['Entry'] | null }
+  type Kept = { key: string; draft: Draft; base: import('../../lib/api').Schemas['Entry'] | null }
   /** The draft on the screen. */
   let kept = $state.raw<Kept | null>(null)
-  /** The drafts by entry, and the new one under ''. They outlast other screens and the lock, and go with the person. */
+  /** The drafts by entry and tab, and the new one. They outlast other screens and the lock, and go with the person. */
   const drafts = new Map<string, Kept>()
   warnBeforeUnload(() => [...drafts.values()].some(({ draft }) => draft.isUnsaved))
   function keep(next: Kept) {
-    drafts.set(next.draft.id, (kept = next))
+    drafts.set(next.key, (kept = next))
   }
+  const makeKey = (id: string, part = '') => `${id}/${part}`
+  export const hasUnsaved = (id: string, part: string) => drafts.get(makeKey(id, part))?.draft.isUnsaved ?? false
   /** Forgets a draft and its photos, which the browser else keeps as long as the page. */
   function drop(draft = kept?.draft) {
     for (const p of draft?.portraits ?? []) URL.revokeObjectURL(p.photo.url)
-    if (draft) drafts.delete(draft.id)
+    for (const [key, one] of drafts) if (one.draft === draft) drafts.delete(key)
     if (kept?.draft === draft) kept = null
   }
   export function wipeDraft() {
@@ -30,25 +33,32 @@
 </script>
 
 <script lang="ts">
-  import { onMount } from 'svelte'
+  import { onMount, untrack } from 'svelte'
   import { answer, api, Card, Differences, Fault, Form, Input, Note, Refused, type Schemas, session, t, to } from '../../office/kit'
   import { askAboutConflicts, refuseConflicts } from '../link'
+  import Named from '../Named.svelte'
   import { describeClash, type Difference, differences } from '../told'
   import Case from './Case.svelte'
   import Clashes, { type Clash } from './Clashes.svelte'
+  import Countries from './Countries.svelte'
+  import Documents from './Documents.svelte'
   import { type Choices, mergeEdits } from './merge'
+  import Objects from './Objects.svelte'
   import Person from './Person.svelte'
   import Portraits from './Portraits.svelte'
   import { canKeep, enrolled } from './portraits'
 
-  /** The entry to change, or none for a new one. saved reads it again before it is shown. */
-  let { id = '', saved }: { id?: string; saved?: () => Promise<void> } = $props()
+  /** The entry and its tab to change, or none for a new entry. saved reads it again before it is shown. */
+  let { id = '', part, saved }: { id?: string; part?: Part; saved?: () => Promise<void> } = $props()
+  const key = untrack(() => makeKey(id, part))
+  /** Where the form leads back to. It is fixed, since an answer may come when another tab is open. */
+  const page = untrack(() => to('entries', id && key))
   let problem = $state.raw<unknown>(null)
   /** What somebody else changed meanwhile. */
   let theirs = $state.raw<Difference[]>([])
   /** The fields that both changed, while the person chooses. */
   let asking = $state.raw<{ of: Clash[]; choose: (choice: Choices) => void } | null>(null)
-  const draft = $derived(kept?.draft)
+  const draft = $derived(kept?.key === key ? kept.draft : undefined)
 
   onMount(() => {
     let gone = false
@@ -56,13 +66,16 @@
     return () => (gone = true)
   })
   async function begin(gone: () => boolean) {
-    const earlier = drafts.get(id)
+    const earlier = drafts.get(key)
     if (earlier && (!id || earlier.draft.isUnsaved)) return keep(earlier)
     kept = null
-    if (!id) return keep({ draft: new Draft(), base: null })
+    if (!id) return keep({ key, draft: new Draft(), base: null })
     try {
       const base = await answer(api.GET('/v1/entries/{entry}', { params: { path: { entry: id } } }))
-      if (!gone()) keep({ draft: new Draft(base), base }) // else another one is typed by now
+      const draft = new Draft(base)
+      if (part === 'documents' && !draft.documents.length) draft.documents.push(makeDocument())
+      if (part === 'objects' && !draft.objects.length) draft.objects.push(makeObject())
+      if (!gone()) keep({ key, draft, base }) // else another one is typed by now
     } catch (e) {
       problem = e
     }
@@ -96,7 +109,7 @@
       const shown = kept?.draft === draft
       drop(draft)
       if (!shown) return // another one is typed by now
-      location.hash = to('entries', here ? 'provisional' : id ? `${id}/identity` : got.id)
+      location.hash = id ? page : to('entries', here ? 'provisional' : got.id)
       return
     }
     askAboutConflicts(draft.sending, draft.samePersonAs)
@@ -132,12 +145,12 @@
     next.samePersonAs = draft.samePersonAs
     next.reason = draft.reason
     next.assessment = draft.assessment
-    keep({ draft: next, base: now })
+    keep({ key, draft: next, base: now })
   }
 
   function leave() {
     drop()
-    location.hash = to('entries', id && `${id}/identity`)
+    location.hash = page
   }
   const ended = (day: string, iso = '') => day > iso.slice(0, 10)
   /** Who keeps an entry longer than was decided says why this one. */
@@ -156,26 +169,35 @@
 <Fault of={problem} />
 {#if draft}
   {#if apart}<Note>{t('provisional.apart')}</Note>{/if}
-  <p class="hint">{t('edit.required')}</p>
+  {#if !id}<p class="hint">{t('edit.required')}</p>{/if}
   <Form sending={draft.sending} go={t(id ? 'edit.save' : apart ? 'provisional.save' : 'continue')} submit={save} cancel={leave} label={t(id ? 'edit.change' : 'edit.new')} stick>
-    <div class="halves">
-      <div>
-        <Card title={t('edit.person')}><Person {draft} /></Card>
-        {#if !id}
+    {#if part}
+      <Card title={t(`tab.${part}`)}>
+        {#if part === 'identity'}<Person {draft} />
+        {:else if part === 'documents'}<Documents {draft} />
+        {:else if part === 'objects'}<Objects {draft} />
+        {:else if part === 'warrant'}<Case {draft} isShort={false} />
+        {:else}<Countries {draft} />{/if}
+      </Card>
+    {:else}
+      <div class="halves">
+        <div>
+          <Card title={t('edit.person')}><Person {draft} /><Documents {draft} /><Objects {draft} /></Card>
           <section class="panel" aria-labelledby="photos">
             <h2 id="photos">{t('group.photo')} <span class="note">{t('edit.photos.hint')}</span></h2>
             <Portraits all={draft.portraits} change={(all) => (draft.portraits = all)} />
             {#if !ready}<p class="wrong">{t('edit.photos.refused')}</p>{/if}
           </section>
-        {/if}
+        </div>
+        <!-- A provisional entry has no page on which to complete it. -->
+        <Card title={t('edit.case')}><Case {draft} isShort={!apart} /></Card>
       </div>
-      <Card title={t('edit.case')}><Case {draft} /></Card>
-    </div>
+    {/if}
     {#if other && other !== draft.samePersonAs && draft.distinct.every((d) => d.entry !== other)}
       <section class="panel">
         <h2>{t('twice.title')}</h2>
+        <p><Named id={other} /></p>
         <div class="does">
-          <a class="button" href={to('entries', other)}>{t('entry.open')}</a>
           <button type="button" onclick={() => (draft.samePersonAs = other)}>{t('twice.same')}</button>
           <button type="button" onclick={() => draft.distinct.push({ entry: other, reason: '' })}>{t('twice.others')}</button>
         </div>
@@ -183,11 +205,17 @@
     {/if}
     {#if draft.samePersonAs}
       <section class="panel">
-        <p>{t('twice.linked', { id: draft.samePersonAs })} {t('link.help')}</p>
+        <p><Named id={draft.samePersonAs} /></p>
+        <p>{t('twice.linked')} {t('link.help')}</p>
         <button type="button" onclick={() => (draft.samePersonAs = '')}>{t('link.remove')}</button>
       </section>
     {/if}
-    {#each draft.distinct as d, i (d.entry)}<Input label={t('twice.why', { id: d.entry })} at="/distinct_from/{i}/reason" bind:value={d.reason} maxlength={300} />{/each}
+    {#each draft.distinct as d, i (d.entry)}
+      {#if part === 'documents' || !kept?.base?.distinct_from?.some(({ entry }) => entry === d.entry)}
+        <p>{t('column.distinct_from')} <Named id={d.entry} /></p>
+        <Input label={t('twice.why')} at="/distinct_from/{i}/reason" bind:value={d.reason} maxlength={300} />
+      {/if}
+    {/each}
     {#if longer}<Input label={t('longer.title')} at="/extension_assessment" rows={2} bind:value={draft.assessment} maxlength={500} hint={t('longer.hint')} />{/if}
     {#if id}<Input label={t('edit.reason')} at="/reason" bind:value={draft.reason} maxlength={500} hint={t('reason.hint')} />{/if}
     {#if asking}<Clashes {...asking} />

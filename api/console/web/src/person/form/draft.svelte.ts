@@ -1,6 +1,6 @@
 import { type DescriptionKey, descriptionKeys } from '../../lib/description'
 import type { Photo } from '../../camera/photo'
-import { date, type Schemas, Sending } from '../../office/kit'
+import { country, date, type Schemas, Sending } from '../../office/kit'
 import { type TypedField, type TypedKind, TypedValues } from '../../office/typed'
 
 type Input = Schemas['EntryInput']
@@ -24,14 +24,15 @@ export const safetyWarnings = ['armed', 'violent', 'escape_risk'] as const
 /** A reference photo that was chosen, and what the node says of it. */
 export type Portrait = { photo: Photo; face: Schemas['Box'] | null; verdict: Schemas['PhotoVerdict'] | null; problem: unknown }
 
-const name = (n?: Schemas['Name']) => ({ kind: n?.kind ?? 'primary', full: n?.full ?? '', surname: n?.surname ?? '', given: n?.given ?? '', script: n?.script })
-/** The full name of a person for whom only the parts were typed. */
-export const joinName = (n: { given: string; surname: string }) => `${n.given.trim()} ${n.surname.trim()}`.trim()
-const birth = () => ({ date: '', to: '', place: '' })
+/** A name that is typed for the first time isInParts. Any other is changed as a whole, and the node has its parts follow. */
+const makeName = (n?: Schemas['Name']) =>
+  ({ kind: 'primary' as Schemas['Name']['kind'], full: '', surname: '', given: '', ...n, isInParts: !n })
+const writeName = (n: ReturnType<typeof makeName>) => (n.isInParts ? `${n.given.trim()} ${n.surname.trim()}` : n.full).trim()
+export const makeAlias = () => makeName({ kind: 'alias', full: '' })
+export const makeBirth = () => ({ date: '', place: '' })
+export const makeObject = (): Schemas['LinkedObject'] => ({ kind: 'vehicle', value: '' })
+export const makeDocument = () => ({ type: 'passport' as Schemas['DocumentType'], number: '', issuer: '', expiry: '', status: 'valid' })
 const describe = (e?: Source) => Object.fromEntries(descriptionKeys.map((key) => [key, e?.[key] ?? ''])) as Record<DescriptionKey, string>
-const paper = () => ({
-  type: 'passport' as Schemas['DocumentType'], number: '', issuer: '', expiry: '', status: 'valid' as Schemas['Document']['status'],
-})
 
 /** An entry as it is typed. It lives in memory alone, and outlasts a locked screen. */
 export class Draft {
@@ -39,14 +40,14 @@ export class Draft {
   id = ''
   readonly typed = new TypedValues()
   revision = $state(0)
-  names = $state([name()])
-  births = $state([birth()])
+  names = $state([makeName()])
+  births = $state([makeBirth()])
   father = $state('')
   mother = $state('')
   sex = $state('')
   nationalities = $state('')
   description = $state(describe())
-  documents = $state([paper()])
+  documents = $state<ReturnType<typeof makeDocument>[]>([])
   objects = $state<Schemas['LinkedObject'][]>([])
   portraits = $state.raw<Portrait[]>([])
   category = $state('smuggler')
@@ -62,7 +63,9 @@ export class Draft {
   facts = $state('')
   assessments = $state('')
   caveats = $state('')
-  releasable = $state('')
+  releasable = $state<string[]>([])
+  /** Countries to add to releasable, as they are typed. */
+  moreCountries = $state('')
   specimen = $state(false)
   /** Why it is changed. */
   reason = $state('')
@@ -89,20 +92,20 @@ export class Draft {
   }
 
   private serialize() {
-    return JSON.stringify([this.input, this.listTyped(), this.portraits.length])
+    return JSON.stringify([this.input, this.listTyped().filter(({ text }) => text), this.portraits.length])
   }
 
   private fill(e: Source) {
     this.id = e.id
     this.revision = e.revision
-    this.names = e.names?.length ? e.names.map(name) : [name()]
-    this.births = e.births?.length ? e.births.map((b) => this.writeBirth(b)) : [birth()]
+    this.names = e.names?.length ? e.names.map(makeName) : [makeName()]
+    this.births = e.births?.length ? e.births.map((b) => this.writeBirth(b)) : [makeBirth()]
     this.father = e.parents?.father ?? ''
     this.mother = e.parents?.mother ?? ''
     this.sex = e.sex ?? ''
     this.description = describe(e)
     this.nationalities = this.writeCountries('countries', e.nationalities)
-    this.documents = e.documents?.length ? e.documents.map((d) => this.writeDocument(d)) : [paper()]
+    this.documents = (e.documents ?? []).map((d) => this.writeDocument(d))
     this.objects = (e.objects ?? []).map((o) => ({ ...o }))
     this.category = e.category
     this.action = e.action
@@ -117,7 +120,7 @@ export class Draft {
     this.facts = e.facts ?? ''
     this.assessments = e.assessments ?? ''
     this.caveats = (e.caveats ?? []).join('\n')
-    this.releasable = this.writeCountries('countries', e.releasable_to)
+    this.releasable = [...(e.releasable_to ?? [])]
     this.specimen = e.specimen ?? false
     this.distinct = e.distinct_from ?? []
   }
@@ -128,39 +131,33 @@ export class Draft {
   }
 
   private writeCountries(kind: TypedKind, countries: string[] = []) {
-    return this.typed.remember(kind, countries.join(', '), { countries })
+    return this.typed.remember(kind, countries.map(country).join(', '), { countries })
   }
 
   private writeBirth(b: Schemas['Birth']) {
-    const from = this.typed.remember('birth', date(b.date), { birth: { date: b.date } })
-    return { date: from, to: this.writeDate('past_date', b.to), place: b.place ?? '' }
+    const text = [b.date, b.to].flatMap((end) => (end ? [date(end)] : [])).join(' - ')
+    return { date: this.typed.remember('birth', text, { birth: { date: b.date, to: b.to } }), place: b.place ?? '' }
   }
 
   private writeDocument(d: Schemas['Document']) {
     return {
-      type: d.type, status: d.status ?? 'valid', expiry: this.writeDate('future_date', d.expiry),
+      type: d.type, status: d.status ?? '', expiry: this.writeDate('future_date', d.expiry),
       number: this.typed.remember('document_number', d.number, { document_number: d.number }),
       issuer: this.writeCountries('country', d.issuer ? [d.issuer] : []),
     }
   }
 
-  addName = () => this.names.push({ ...name(), kind: 'alias' })
-  addBirth = () => this.births.push(birth())
-  addDocument = () => this.documents.push(paper())
-  addObject = () => this.objects.push({ kind: 'boat', value: '' })
-
   /** Drops rows that nobody filled in, so that the rows are those that are sent. */
   tidy() {
     const keep = <T>(all: T[], has: (one: T) => unknown) => (all.some(has) ? all.filter(has) : all.slice(0, 1))
-    this.names = keep(this.names, (n) => n.full.trim() + n.surname.trim() + n.given.trim())
+    this.names = keep(this.names, writeName)
     this.births = keep(this.births, this.hasBirth)
-    this.documents = keep(this.documents, this.hasNumber)
+    this.documents = this.documents.filter(this.hasNumber)
     this.objects = this.objects.filter((o) => o.value.trim())
   }
 
-  private hasBirth = (b: ReturnType<typeof birth>) =>
-    !this.typed.isEmpty('birth', b.date) || !this.typed.isEmpty('past_date', b.to) || b.place.trim() !== ''
-  private hasNumber = (d: ReturnType<typeof paper>) => !this.typed.isEmpty('document_number', d.number)
+  private hasBirth = (b: ReturnType<typeof makeBirth>) => !this.typed.isEmpty('birth', b.date) || b.place.trim() !== ''
+  private hasNumber = (d: ReturnType<typeof makeDocument>) => !this.typed.isEmpty('document_number', d.number)
 
   /** Has the node read the typed dates, countries and numbers. It returns false when one of them was refused. */
   async readTyped(): Promise<boolean> {
@@ -173,10 +170,7 @@ export class Draft {
 
   private listTyped(): TypedField[] {
     return [
-      ...this.births.flatMap((b, i): TypedField[] => [
-        { pointer: `/births/${i}/date`, kind: 'birth', text: b.date },
-        { pointer: `/births/${i}/to`, kind: 'past_date', text: b.to },
-      ]),
+      ...this.births.map((b, i): TypedField => ({ pointer: `/births/${i}/date`, kind: 'birth', text: b.date })),
       { pointer: '/nationalities', kind: 'countries', text: this.nationalities },
       ...this.documents.flatMap((d, i): TypedField[] => [
         { pointer: `/documents/${i}/number`, kind: 'document_number', text: d.number },
@@ -186,7 +180,7 @@ export class Draft {
       { pointer: '/issued', kind: 'past_day', text: this.issued },
       { pointer: '/review_by', kind: 'future_day', text: this.review },
       { pointer: '/expires_at', kind: 'future_day', text: this.expires },
-      { pointer: '/releasable_to', kind: 'countries', text: this.releasable },
+      { pointer: '/releasable_to', kind: 'countries', text: this.moreCountries },
     ]
   }
 
@@ -206,21 +200,23 @@ export class Draft {
     const set = <T extends object>(o: T) => Object.fromEntries(Object.entries(o).filter(([, v]) => v !== '' && v !== undefined)) as T
     return {
       category: this.category as Input['category'], action: this.action as Input['action'],
-      names: this.names.filter((n) => has(n, 'full', 'surname', 'given')).map((n) => set({ ...n, full: n.full.trim() || joinName(n) })),
+      names: this.names.filter(writeName).map((n) => set({ ...n, isInParts: undefined, full: writeName(n) })),
       births: this.births.filter(this.hasBirth).map((b) => {
         const read = typed.get('birth', b.date).birth
-        return set({ date: read?.date ?? '', to: typed.get('past_date', b.to).date ?? read?.to, place: b.place.trim() || read?.place })
+        return set({ date: read?.date ?? '', to: read?.to, place: b.place.trim() || read?.place })
       }),
       nationalities: typed.get('countries', this.nationalities).countries ?? [],
       documents: this.documents.filter(this.hasNumber).map((d) => set({
-        type: d.type, status: d.status, number: typed.get('document_number', d.number).document_number ?? '',
+        type: d.type, status: d.status as Schemas['Document']['status'],
+        number: typed.get('document_number', d.number).document_number ?? '',
         issuer: typed.get('country', d.issuer).countries?.[0], expiry: typed.get('future_date', d.expiry).date,
       })),
       objects: this.objects.map(({ kind, value }) => ({ kind, value: value.trim() })).filter((o) => o.value),
       facts: this.facts, assessments: this.assessments, legal_basis: this.basis, offence: this.offence, case_reference: this.reference,
       issued: instant(typed.get('past_day', this.issued).date ?? '', from?.issued),
       review_by: instant(this.reviewDay, from?.review_by), expires_at: through(this.lastDay, from?.expires_at),
-      releasable_to: typed.get('countries', this.releasable).countries ?? [], caveats: lines(this.caveats), specimen: this.specimen,
+      releasable_to: [...new Set([...this.releasable, ...(typed.get('countries', this.moreCountries).countries ?? [])])],
+      caveats: lines(this.caveats), specimen: this.specimen,
       ...(has(this, 'father', 'mother') && { parents: set({ father: this.father.trim(), mother: this.mother.trim() }) }),
       // An absent detail stays as it is stored, so one that was emptied is sent.
       ...Object.fromEntries(descriptionKeys.map((key) => [key, this.description[key].trim()] as const).filter(([, text]) => text || from)),

@@ -1,0 +1,20 @@
+import { descriptionKeys } from '../lib/description'
+
+/** The tabs in which a warrant is read and changed, each with the keys of the fields that it shows. */
+export const parts = {
+  identity: [
+    'column.names', 'entry.births', 'column.father', 'column.mother', 'papers.sex', 'column.nationalities',
+    ...descriptionKeys.map((key) => `column.${key}`),
+  ],
+  documents: ['nav.documents'],
+  objects: ['entry.objects'],
+  warrant: [
+    'column.status', 'column.category', 'entry.action', 'column.warnings', 'column.contact', 'column.caveats', 'column.offence',
+    'column.legal_basis', 'column.case_reference', 'entry.issued', 'column.review_by', 'entry.expires', 'entry.extensions', 'entry.facts',
+    'column.assessments',
+  ],
+  sharing: ['column.releasable_to'],
+}
+export type Part = keyof typeof parts
+
+export const isPart = (tab: string): tab is Part => tab in parts
