@@ -89,15 +89,20 @@ func TestE2EObjects(t *testing.T) {
 	officer.has(search(officer, "boat", "SL-4471"), "No candidate")
 }
 
-// TestE2EObjectWithoutOwner lists a vehicle alone, for arrest. Nobody is referred for it until its owner is named.
+// makeLoneVehicle returns the command that lists a vehicle without its owner, for arrest.
+func makeLoneVehicle() []string {
+	return []string{
+		"entry", "add", "--vehicle", "TH 7305 XC", "--category", "smuggler", "--action", "arrest", "--legal-basis", "test", "--offence", "test",
+		"--case", "7/26", "--until", time.Now().AddDate(1, 0, 0).Format(time.DateOnly), "--json",
+	}
+}
+
+// TestE2EObjectWithoutOwner checks that nobody is referred for such a vehicle, and that its owner can be named later.
 func TestE2EObjectWithoutOwner(t *testing.T) {
 	t.Parallel()
 	c := startNodes(t, clustertest.Options{Nodes: 1, Country: "SEN"})
 	admin, officer := newCLI(t, c), newAccount(t, c, "agent", "officer", 0)
-	add := []string{
-		"entry", "add", "--vehicle", "TH 7305 XC", "--category", "smuggler", "--action", "arrest", "--legal-basis", "test", "--offence", "test",
-		"--case", "7/26", "--until", time.Now().AddDate(1, 0, 0).Format(time.DateOnly), "--json",
-	}
+	add := makeLoneVehicle()
 	admin.fails(exitFailure, "a date of birth needs a name", append(add, "--birth", "2015")...)
 	var entry client.EntryWritten
 	if must(t, json.Unmarshal([]byte(admin.ok(add...)), &entry)); len(entry.Warnings) > 0 {
@@ -113,4 +118,21 @@ func TestE2EObjectWithoutOwner(t *testing.T) {
 	}
 	admin.ok("entry", "edit", entry.Id, "--set", `names=[{"kind":"primary","full":"Ibrahima XOLVANE"}]`)
 	officer.has(search("vehicle", "TH7305XC"), "Ibrahima XOLVANE")
+}
+
+func TestE2EObjectWithoutOwnerAtAnOlderPost(t *testing.T) {
+	t.Parallel()
+	o := newOutpostOf(t, clustertest.Options{})
+	o.opt.Binary = findLastRelease(t)
+	o.join()
+	o.homeV.ok(makeLoneVehicle()...)
+	probe := []byte(`{"purpose":"border_check","reason":"patrol","objects":[{"kind":"vehicle","value":"TH7305XC"}]}`)
+	var lead client.Lead
+	o.until("the vehicle", func() bool {
+		call(t, o.post, 0, "POST", "/v1/match", probe).decode(t, &lead)
+		return len(lead.Objects) > 0
+	})
+	if lead.Outcome == client.LeadOutcomeRefer || len(lead.Candidates) > 0 {
+		t.Errorf("its driver is referred: %+v", lead)
+	}
 }

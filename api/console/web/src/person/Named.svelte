@@ -7,6 +7,6 @@
   const entry = $derived(answer(api.GET('/v1/entries/{entry}', { params: { path: { entry: id }, query: { consistency: 'local' } } })))
 </script>
 
-<a href={to('entries', id)}>
+<a class="button" href={to('entries', id)}>
   {#await entry}{t('entry.open')}{:then e}<bdi>{join(nameEntry(e), e.case_reference)}</bdi>{:catch}{t('entry.open')}{/await}
 </a>

@@ -23,6 +23,6 @@
 
 <style>
   [role='group'] { display: grid; grid-template-columns: 1fr auto; align-items: start; border-top: 1px solid var(--rule); }
-  [role='group'] button { margin-top: 2rem; }
+  [role='group'] button { min-width: 48px; margin-top: 2rem; }
   p { margin: 0; }
 </style>
