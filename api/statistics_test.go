@@ -108,6 +108,7 @@ func TestAMonthIsCountedByPostAndByService(t *testing.T) {
 	}...)
 	r.plantRecords(watchlist.Adjudication{
 		Status: watchlist.VerdictConfirmed, Service: "=Douanes", Encounter: watchlist.Encounter{At: testNow.UnixMilli(), Post: "Rosso"},
+		Steps: []watchlist.VerdictStep{{Verdict: watchlist.VerdictConfirmed}},
 	})
 	const path = "/v1/statistics?month=2026-11&format=csv&language=en"
 	file := r.want(200, ask{method: "GET", path: path + "&exact=true", role: admin}).Body.String()

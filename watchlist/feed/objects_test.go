@@ -50,7 +50,7 @@ func TestObjectsNeedGrantAndVersion(t *testing.T) {
 // An entry without a person reaches those who get its objects, also in the bodies of 1.5.0, and nobody else learns of its case.
 func TestAnObjectWithoutItsOwnerGoesOnlyWhereObjectsGo(t *testing.T) {
 	e := fullEntry()
-	e.Names, e.Births, e.Documents, e.Faces = nil, nil, nil, nil
+	e.Names, e.Births, e.Documents, e.Faces, e.Caveats = nil, nil, nil, nil, nil
 	partner := sharing.Recipient{Kind: sharing.Partner, Country: "MLI"}
 	policy := &sharing.Policy{Owner: "SEN", Grants: []sharing.Grant{{To: partner, Groups: sharing.All}}}
 	if view := sharing.Decide(policy, partner, e); view.Shared() {
