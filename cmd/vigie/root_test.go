@@ -64,6 +64,7 @@ func TestARefusedCommandNamesItsNeighbour(t *testing.T) {
 		"hit report SEN-1":          "vigie hit decide",
 		"hit reports --lead l":      "vigie hit report:",
 		"hit get":                   "vigie hit show",
+		"entry end --case A":        "vigie entry withdraw",
 		"entry remove":              "vigie entry withdraw",
 		"entry edit --case A":       "vigie entry edit-many",
 		"key add":                   "vigie key create",

@@ -32,7 +32,8 @@ func NoSubcommand(cmd *cobra.Command, args []string) error {
 	}
 	text := fmt.Sprintf("there is no command %q in %q", args[0], cmd.CommandPath())
 	cmd.SuggestionsMinimumDistance = 2
-	if near := cmd.SuggestionsFor(args[0]); len(near) > 0 {
+	hasNeighbour := len(listNeighbours(cmd, &misfitError{word: args[0]})) > 0
+	if near := cmd.SuggestionsFor(args[0]); len(near) > 0 && !hasNeighbour {
 		text += fmt.Sprintf("; did you mean %q?", near[0])
 	}
 	return AsUsage(&misfitError{errors.New(text), args[0]})

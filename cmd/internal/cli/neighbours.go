@@ -50,7 +50,10 @@ type misfitError struct {
 }
 
 // RefuseFlag makes an error in the flags of a command a usage error.
-func RefuseFlag(_ *cobra.Command, err error) error {
+func RefuseFlag(cmd *cobra.Command, err error) error {
+	if cmd.HasSubCommands() && len(listOthers(neighbourWords, cmd.Flags().Arg(0))) > 0 {
+		return NoSubcommand(cmd, cmd.Flags().Args()) // The flag is for a subcommand that does not exist.
+	}
 	if unknown, ok := errors.AsType[*pflag.NotExistError](err); ok {
 		err = &misfitError{err, "--" + unknown.GetSpecifiedName()}
 	}
