@@ -146,8 +146,9 @@ func (g *guideReader) typeKeepersGuide(chief, deputy *guideReader) {
 		"entry alert-anyway withdraw": func(line string) {
 			chief.typeIn(strings.NewReplacer(g.words...).Replace(line + " ID --reason superseded"))
 		},
-		"import undo --case": g.complete("--yes"), "entry withdraw --case": g.complete("--yes"), "entry relist --entry": g.complete("--yes"),
-		"entry relist$": g.complete("DUPLICATE --reason 'they are two cousins'"),
+		"import undo --case": g.complete("--yes"), "entry withdraw --case": g.complete("--yes"),
+		"entry relist --entry": g.complete("--yes"),
+		"entry relist$":        g.complete("DUPLICATE --reason 'they are two cousins'"),
 	})
 	g.permit(undoImport)
 }
