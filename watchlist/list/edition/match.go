@@ -90,7 +90,11 @@ func (m *matcher) match(l *person) listfile.Match {
 func (m *matcher) matchNew(l *person, match listfile.Match) listfile.Match {
 	if l.line.State == listfile.LineWanted && l.line.Answer != listfile.AnswerOther {
 		namesakes := m.byCase[l.name+"|"+l.reference]
-		single := filter(namesakes, isSingle)
+		// Namesakes are common, and a case that the whole file gets by default does not tell them apart.
+		single := filter(namesakes, func(e *person) bool {
+			mayBeCorrected := haveNearBirths(l.birth, e.birth) && (l.hasBirthday() || e.hasBirthday())
+			return isSingle(e) && (l.ownCase || mayBeCorrected)
+		})
 		switch at := slices.IndexFunc(single, func(e *person) bool { return isAnswered(l, e) }); {
 		case at >= 0:
 			e := single[at]

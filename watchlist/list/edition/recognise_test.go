@@ -110,6 +110,16 @@ func TestRecognise(t *testing.T) {
 	}
 }
 
+func TestADefaultCaseAsksOnlyOfALikelyCorrection(t *testing.T) {
+	stored := []*Stored{{Identity: parse("Ali Xa,1980-03-04,,R1")[0], ID: "a", Batch: "first"}}
+	for birth, want := range map[string]string{"1981-03-04": listfile.MaybeListed, "1992-11-20": listfile.NamesakeInCase} {
+		row := listfile.Identity{Line: 1, Name: "Ali Xa", Birth: birth, CaseReference: "R1"}
+		if matches, _ := Recognise([]listfile.Identity{row}, stored, &takenoff.Index{}, "l #1", false); matches[0].Relation != want {
+			t.Errorf("%s: %+v, want %s", birth, matches, want)
+		}
+	}
+}
+
 func TestProposeList(t *testing.T) {
 	makePersons := func(from, to int, prefix string) (rows []string) {
 		for i := from; i < to; i++ {

@@ -106,14 +106,14 @@ type Match struct {
 	Revision int64
 }
 
-// NamesakeInCase is the Match.Relation of a new row with the name and the case of an entry that has its own row in the file.
+// NamesakeInCase is the Match.Relation of a new row with the name and the case of an entry that seems to be somebody else's.
 const NamesakeInCase = "namesake_in_case"
 
 // matchWarnings has the warnings about a new row, by its Match.Relation.
 var matchWarnings = map[string]string{
 	"other_case":   "another entry has this name and birth under another case: " + offerOfLink,
 	"new_case":     "an entry of this name was withdrawn under another case: check that this row is a new warrant",
-	NamesakeInCase: "another row has this name and case, and is listed already: if they are one person, delete one of the two",
+	NamesakeInCase: "another entry has this name and case: if they are one person, merge the two entries, and keep one row",
 }
 
 // ApplyMatches turns the records of recognised persons into updates, or holds them.

@@ -44,12 +44,12 @@ func (p commoner) isAmong(t *testing.T, candidates []client.Candidate) bool {
 	})
 }
 
-// listRows imports the rows of a CSV file as warrants.
+// listRows imports the rows of a CSV file as warrants of a case of their own.
 func listRows(t *testing.T, admin *clitest.User, content string) {
 	t.Helper()
 	admin.OK("import", "file", admin.WriteFile("list.csv", content),
 		"--set", "category=smuggler", "--set", "action=arrest", "--set", "legal_basis=test", "--set", "offence=test",
-		"--set", "case_reference=1/26", "--set", "expires_at="+time.Now().AddDate(1, 0, 0).Format(time.DateOnly))
+		"--set", fmt.Sprint("case_reference=PV ", len(content)), "--set", "expires_at="+time.Now().AddDate(1, 0, 0).Format(time.DateOnly))
 }
 
 // checkAtBorder runs a command of 'vigie match' and decodes its answer.

@@ -299,7 +299,8 @@ export default {
   'run.row': 'line {row}',
   'run.entry': 'It is that of {name}.',
   'run.refused': 'The node has refused this row.',
-  'rule.namesake_in_case': 'Another row has this name and case, and is listed already. If they are one person, delete one of the two.',
+  'rule.namesake_in_case':
+    'Another entry has this name and case. If they are one person, merge the two entries, and keep one row.',
   'hold.maybe_listed': 'This may be a person who is listed already.',
   'plan.changes': '{n, plural, one {What changes in # entry} other {What changes in # entries}}',
   'plan.field': 'Field',

@@ -305,7 +305,7 @@ export default {
   'run.entry': 'C’est celle de {name}.',
   'run.refused': 'Le serveur a refusé cette ligne.',
   'rule.namesake_in_case':
-    'Une autre ligne, déjà inscrite, a ce nom et cette affaire. Si c’est la même personne, supprimez l’une des deux.',
+    'Une autre fiche a ce nom et cette affaire. Si c’est la même personne, fusionnez-les, et ne gardez qu’une ligne.',
   'hold.maybe_listed': 'C’est peut-être une personne déjà inscrite.',
   'plan.changes': '{n, plural, one {Ce qui change dans # fiche} other {Ce qui change dans # fiches}}',
   'plan.field': 'Champ',

@@ -298,7 +298,8 @@ export default {
   'run.row': 'a linha {row}',
   'run.entry': 'É a de {name}.',
   'run.refused': 'O nó recusou esta linha.',
-  'rule.namesake_in_case': 'Outra linha, já inscrita, tem este nome e este processo. Se for a mesma pessoa, apague uma das duas.',
+  'rule.namesake_in_case':
+    'Outra ficha tem este nome e este processo. Se for a mesma pessoa, funda as fichas e guarde uma só linha.',
   'hold.maybe_listed': 'Pode ser uma pessoa já inscrita.',
   'plan.changes': '{n, plural, one {O que muda em # ficha} other {O que muda em # fichas}}',
   'plan.field': 'Campo',
