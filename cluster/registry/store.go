@@ -36,8 +36,9 @@ import (
 // forgotten, or the first photo that is missing after a loss, format 20 with the first arrest,
 // or the first note of how an entry ended that is gone, format 21 with the first note of a
 // traveller who was ruled out, format 22 with the first named list under a hidden key, format 23
-// with the first note, decision or term on a partner, format 24 with the first decision in the journal.
-const Format uint16 = 24
+// with the first note, decision or term on a partner, format 24 with the first decision in the journal,
+// format 25 with the first task that the alarm takes up.
+const Format uint16 = 25
 
 // firstFormat is the layout of a file without such records.
 const firstFormat uint16 = 1

@@ -91,7 +91,7 @@ var (
 	Canaries = newTable(bucket{name: "canaries", note: true, hidden: true, since: 11},
 		func(x watchlist.Canary) watchlist.EntryID { return x.Entry })
 	// Troubles are the tasks that the alarm has taken up.
-	Troubles = newTable(bucket{name: "troubles", since: 24}, func(x watchlist.Trouble) string { return x.ID })
+	Troubles = newTable(bucket{name: "troubles", since: 25}, func(x watchlist.Trouble) string { return x.ID })
 	// PostsOfNodes has the posts that each present or former member serves.
 	PostsOfNodes = newTable(bucket{name: "node_posts", since: 20}, func(x NodePosts) watchlist.NodeID { return x.Node })
 )
