@@ -13164,7 +13164,7 @@ components:
       additionalProperties: false
       description: Give one of the two.
       properties:
-        phone: {type: string, maxLength: 64, x-go-type-skip-optional-pointer: false, description: 'As in `EdgePostInput`.'}
+        phone: {$ref: '#/components/schemas/PostPhone', x-go-type-skip-optional-pointer: false}
         hosts: {type: array, maxItems: 16, description: 'IP addresses and host names.', items: {type: string, maxLength: 253}}
     PostToCallList:
       type: object

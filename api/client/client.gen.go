@@ -4944,8 +4944,8 @@ type EdgePostUpdate struct {
 	// Hosts IP addresses and host names.
 	Hosts []string `json:"hosts,omitempty,omitzero"`
 
-	// Phone As in `EdgePostInput`.
-	Phone *string `json:"phone,omitempty"`
+	// Phone One or more phone numbers: digits, spaces and `+ ( ) . , / -`.
+	Phone *PostPhone `json:"phone,omitempty"`
 }
 
 // EndKind How an alert ended. `lifted` and `mistaken` release whoever no other alert keeps. After `executed` a recorded arrest goes on to
