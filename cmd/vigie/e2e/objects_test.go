@@ -92,8 +92,8 @@ func TestE2EObjects(t *testing.T) {
 // makeLoneVehicle returns the command that lists a vehicle without its owner, for arrest.
 func makeLoneVehicle() []string {
 	return []string{
-		"entry", "add", "--vehicle", "TH 7305 XC", "--category", "smuggler", "--action", "arrest", "--legal-basis", "test", "--offence", "test",
-		"--case", "7/26", "--until", time.Now().AddDate(1, 0, 0).Format(time.DateOnly), "--json",
+		"entry", "add", "--vehicle", "TH 7305 XC", "--category", "smuggler", "--action", "arrest", "--legal-basis", "test",
+		"--offence", "test", "--case", "7/26", "--until", time.Now().AddDate(1, 0, 0).Format(time.DateOnly), "--json",
 	}
 }
 

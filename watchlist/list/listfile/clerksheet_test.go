@@ -37,9 +37,9 @@ func TestTheClerksSheetHasWordsAndRealDates(t *testing.T) {
 	shown, _ := book.GetRows(name)
 	stored, _ := book.GetRows(name, excelize.Options{RawCellValue: true})
 	for header, want := range map[string]string{
-		"Nom complet": "Awa SOW", "Alias 1": "Mère Awa", "Date de naissance": "03/04/1984", "Nationalité": "Sénégal", "Nationalité 2": "Guinée",
+		"Nom complet": "Awa SOW", "Alias 1": "Mère Awa", "Date de naissance": "03/04/1984", "Nationalité": "Sénégal",
 		"Type de document": "Passeport", "Numéro du document": "001751198400012341", "Expiration du document": "05/2031",
-		"Catégorie": "Passeur présumé", "Consigne": "Localiser", "Base légale": "=mandat",
+		"Catégorie": "Passeur présumé", "Consigne": "Localiser", "Base légale": "=mandat", "Nationalité 2": "Guinée",
 	} {
 		if at := slices.Index(shown[0], header); at < 0 || shown[1][at] != want {
 			t.Errorf("%s is not %q: %q", header, want, shown)
@@ -129,7 +129,7 @@ func TestLibreOfficeChangesNothing(t *testing.T) {
 	} {
 		t.Run(l.language, func(t *testing.T) {
 			office := newLibreOffice(t, l.locale)
-			// The options are separator, quote, encoding, first line, formats, locale, quoting of all texts, numbers as such, cells as shown.
+			// The options are separator, quote, encoding, first line, formats, locale, two on quoting, and cells as shown.
 			csv := func(separator, encoding, asShown string) string {
 				return fmt.Sprintf("csv:Text - txt - csv (StarCalc):%s,34,%s,1,,%s,false,true,%s", separator, encoding, l.localeID, asShown)
 			}
