@@ -29,36 +29,41 @@ const renderGuides: Plugin = {
   },
 }
 
+/** No page is rendered on a server. Svelte learns that only at run time, so this tells the bundler, which then leaves hydration out. */
+const dropHydration: Plugin = {
+  name: 'drop-hydration',
+  transform(text, id) {
+    if (!id.endsWith('/svelte/src/internal/client/dom/hydration.js')) return
+    return text.replace('let hydrating = false', 'const hydrating = false').replace('\thydrating = value;', '')
+  },
+}
+
 /** The modules that start a page. */
 const ungrouped = /\.(html|css)$|\/src\/(docs\/|main\.ts|lib\/polyfill\.ts|shell\/(opened\.ts|App\.svelte|Current\.svelte))/
 
 // The output is embedded by package console. Everything is a file of its own, since
-// the page's policy allows nothing inline.
-export default defineConfig({
-  plugins: [svelte(), paintEarly, renderGuides],
+// the page's policy allows nothing inline. The API's page is built apart, in the mode "docs", so that the console's first screen can be
+// one file without sharing it.
+export default defineConfig(({ mode }) => ({
+  plugins: [svelte(), paintEarly, renderGuides, dropHydration],
   build: {
     outDir: '../pages/app',
-    emptyOutDir: true,
+    emptyOutDir: mode !== 'docs',
     // tools/notices.sh reads the licences of the bundled packages from .vite/license.md.
-    license: true,
+    license: mode !== 'docs',
     assetsInlineLimit: 0,
     modulePreload: { polyfill: false },
     target: 'chrome100',
     rolldownOptions: {
-      input: ['index.html', 'docs.html'],
-      // What the first screen needs compresses better in a few files than in twenty.
+      input: mode === 'docs' ? 'docs.html' : 'index.html',
+      // What the first screen needs compresses better in one file than in twenty.
       output: {
         // The first screen lists the names of all other files, and a hash compresses only by its alphabet.
         hashCharacters: 'base36',
         chunkFileNames: 'assets/[hash:7].js',
         assetFileNames: 'assets/[hash:7][extname]',
-        codeSplitting: {
-          groups: [
-            { name: 'libraries', tags: ['$initial'], test: /node_modules|\/src\/ui\/theme\.ts/, priority: 1 },
-            { name: 'desk', tags: ['$initial'], test: (id) => !ungrouped.test(id) },
-          ],
-        },
+        codeSplitting: { groups: [{ name: 'desk', tags: ['$initial'], test: (id) => !ungrouped.test(id) }] },
       },
     },
   },
-})
+}))

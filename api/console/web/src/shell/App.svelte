@@ -46,7 +46,7 @@
   // What finishes a check is loaded ahead, because an upgraded node no longer has this version's files.
   $effect(() => {
     if (!session.may('verdicts.give')) return
-    void Promise.allSettled([import('../referral/attachment'), import('../lead/details/Details.svelte')])
+    void Promise.allSettled([import('../referral/attachment'), import('../lead/details/Details.svelte'), import('./Preferences.svelte')])
     if (hasTwoColumns()) import('../lead/details/DeskComparison.svelte').catch(() => {})
   })
 </script>
