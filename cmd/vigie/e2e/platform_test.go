@@ -28,8 +28,10 @@ func TestLinkedLibraries(t *testing.T) {
 		libdlib libblas libcblas liblapack libopenblas libatlas libjpeg libopenjp2 libpng16 libz libdav1d libgif libsqlite3
 		libX11 libxcb libXau libXdmcp libbsd libmd libwebp libsharpyuv libjxl libjxl_cms libjxl_threads libhwy liblcms2
 		libbrotlicommon libbrotlidec libbrotlienc`) // These have permissive licences.
-	known = append(known, "libc", "libm", "libdl", "libpthread", "libde265", "libquadmath") // These are under the LGPL.
-	known = append(known, "libstdc++", "libgcc_s", "libgfortran")                           // These have GCC's runtime exception.
+	// These are under the LGPL.
+	known = append(known, "libc", "libm", "libdl", "libpthread", "libresolv", "libde265", "libquadmath")
+	// These have GCC's runtime exception.
+	known = append(known, "libstdc++", "libgcc_s", "libgfortran")
 	linked := regexp.MustCompile(`(?m)^\s*(lib[^.]+)\.`).FindAllStringSubmatch(runOutside(t, ".", "ldd", os.Getenv("VIGIE_BINARY")), -1)
 	for _, m := range linked {
 		if !slices.Contains(known, m[1]) {
