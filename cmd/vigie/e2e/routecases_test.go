@@ -8,6 +8,7 @@ import (
 	"fmt"
 	"net/http"
 	"path/filepath"
+	"regexp"
 	"strings"
 	"time"
 
@@ -200,19 +201,22 @@ func playRaised(c *routeCase) {
 
 func playWithdrawal(c *routeCase) {
 	p := c.list(nil)
-	waiting, call := c.stop(p), strings.ToUpper("call "+c.route.recipient)
+	// A task of Today says "Call diama.", and the commands on an entry "CALL diama (". The calls about tickets are in lower case.
+	waiting, call := c.stop(p), regexp.MustCompile(fmt.Sprintf(`Call %s\.|CALL %[1]s \(`, c.route.recipient))
 	c.apart(func() {
 		said := c.keeper.tell("entry", "withdraw", p.id, "--kind", "mistaken", "--reason", "listed by mistake")
 		if c.route.recipient == "" {
 			return
 		}
 		for _, text := range []string{said, c.keeper.ok("today"), c.keeper.ok("entry", "holders", p.id)} {
-			c.keeper.has(strings.ToUpper(text), call, routePhone)
+			if !call.MatchString(text) || !strings.Contains(text, routePhone) {
+				c.t.Errorf("nobody is to be called:\n%s", text)
+			}
 		}
 	})
 	c.expectOrder(waiting, "release")
 	c.deliver("the call stays", func() bool {
-		return !strings.Contains(strings.ToUpper(c.keeper.ok("today")+c.keeper.ok("entry", "holders", p.id)), call)
+		return !call.MatchString(c.keeper.ok("today") + c.keeper.ok("entry", "holders", p.id))
 	})
 }
 
