@@ -12,10 +12,10 @@ import (
 	"sync/atomic"
 	"time"
 
-	"filippo.io/age"
 	"golang.org/x/sync/errgroup"
 
 	"vigie/benchmarks"
+	"vigie/cluster/store/seal"
 	"vigie/matcher/eval"
 )
 
@@ -155,7 +155,7 @@ func (n *node) timeSearches(ctx context.Context, s *stream, beside func() error)
 
 // backUp runs 'vigie backup', which includes the trial restore, and returns the state that it restored.
 func (n *node) backUp(ctx context.Context, binary string, pass *BackupPass) (listState, error) {
-	key, err := age.GenerateX25519Identity()
+	key, err := seal.NewFileKey()
 	if err != nil {
 		return listState{}, err
 	}

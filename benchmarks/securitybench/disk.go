@@ -12,10 +12,9 @@ import (
 	"sync"
 	"time"
 
-	"filippo.io/age"
-
 	"vigie/cluster/clustertest"
 	"vigie/cluster/registry"
+	"vigie/cluster/store/seal"
 	"vigie/matcher/eval"
 	"vigie/models"
 	"vigie/node/upkeep/backup"
@@ -236,7 +235,7 @@ func open(ctx context.Context, data, dir string) error {
 	if err := os.MkdirAll(dir, 0o700); err != nil {
 		return fmt.Errorf("make a folder: %w", err)
 	}
-	key, err := age.GenerateX25519Identity()
+	key, err := seal.NewFileKey()
 	if err != nil {
 		return fmt.Errorf("draw a key: %w", err)
 	}

@@ -9,7 +9,7 @@ import (
 	"strings"
 	"time"
 
-	"filippo.io/age"
+	"vigie/cluster/store/seal"
 )
 
 // Backup says for which keys the cluster's daily backups are encrypted, where they are sent, and how long they stay.
@@ -119,7 +119,7 @@ func checkBackupDestination(s *Settings) (remedy string) {
 
 func checkBackupRecipients(s *Settings) (remedy string) {
 	for _, key := range s.Backup.Recipients {
-		if _, err := age.ParseX25519Recipient(key); err != nil {
+		if _, err := seal.ParseRecipient(key); err != nil {
 			return "give public keys, which begin with age1: 'vigie backup key' makes one"
 		}
 	}

@@ -18,6 +18,7 @@ import (
 	"vigie/api/client"
 	"vigie/api/gen"
 	"vigie/api/internal/request"
+	"vigie/cluster/store/seal"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 	"vigie/watchlist/list/exportfile"
@@ -102,7 +103,7 @@ func describeExport(in *client.ListExport) []string {
 
 func parseRecipients(keys []string) (recipients []age.Recipient, _ error) {
 	for i, key := range keys {
-		r, err := age.ParseX25519Recipient(strings.TrimSpace(key))
+		r, err := seal.ParseRecipient(strings.TrimSpace(key))
 		if err != nil {
 			return nil, request.FailField("invalid", "/encrypt_to/"+strconv.Itoa(i), "malformed",
 				"this is no public age key: it begins with age1, and 'vigie backup key' makes one")

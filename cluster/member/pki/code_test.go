@@ -28,7 +28,8 @@ func TestCodeSurvivesTheTelephone(t *testing.T) {
 			t.Errorf("%q gives %v", word, err)
 		}
 	}
-	if typed, _, _ := strings.Cut(NewCode().Format("h:1", ClusterPort), "@"); len(typed) > 40 || NewCode() == NewCode() {
+	drawn := NewCode()
+	if typed, _, _ := strings.Cut(drawn.Format("h:1", ClusterPort), "@"); len(typed) > 40 || drawn == NewCode() {
 		t.Errorf("a new code is %s", typed)
 	}
 }

@@ -10,6 +10,7 @@ import (
 
 	agefile "filippo.io/age"
 
+	"vigie/cluster/store/seal"
 	"vigie/internal/durable"
 	"vigie/internal/hint"
 	"vigie/watchlist/sheet"
@@ -35,7 +36,7 @@ func SaveBody(path string, body io.ReadCloser) (n int64, err error) {
 // ParseRecipients parses the public age keys that were given to a flag.
 func ParseRecipients(flag string, texts []string) (out []agefile.Recipient, err error) {
 	for _, text := range texts {
-		r, err := agefile.ParseX25519Recipient(strings.TrimSpace(text))
+		r, err := seal.ParseRecipient(strings.TrimSpace(text))
 		if err != nil {
 			return nil, hint.Wrap(Usagef("--%s: %v", flag, err), "A public key begins with age1; 'vigie backup key' makes one.")
 		}

@@ -10,10 +10,9 @@ import (
 	"strings"
 	"testing"
 
-	"filippo.io/age"
-
 	"vigie/api/client"
 	"vigie/cluster/clustertest"
+	"vigie/cluster/store/seal"
 )
 
 // TestE2EExport moves a list to another cluster in an encrypted file, and corrects it in a table.
@@ -41,7 +40,7 @@ func TestE2EExport(t *testing.T) {
 		operator.ok("entry", "face-add", ids[0], filepath.Join(portraits, "profile-picture-3.jpg"))
 		photos = "1 photos"
 	}
-	key, err := age.GenerateX25519Identity()
+	key, err := seal.NewFileKey()
 	must(t, err)
 	keyFile, sealed := writeFile(t, filepath.Join(dir, "key"), []byte(key.String())), filepath.Join(dir, "list.zip.age")
 	awa.has(awa.ok("export", "--format", "xlsx", "--clerk-sheet", "pt", "--photos", "--encrypt", key.Recipient().String(), "--to", sealed,

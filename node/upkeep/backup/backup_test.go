@@ -67,7 +67,7 @@ var must = testkit.Must
 
 func newKey(t *testing.T) *age.X25519Identity {
 	t.Helper()
-	k, err := age.GenerateX25519Identity()
+	k, err := seal.NewFileKey()
 	must(t, err)
 	return k
 }

@@ -13,6 +13,7 @@ import (
 
 	"filippo.io/age"
 
+	"vigie/cluster/store/seal"
 	"vigie/internal/durable"
 	"vigie/internal/hint"
 )
@@ -48,7 +49,7 @@ type Job struct {
 // Make has write fill PATH.partial, verifies that file, and renames it. For the trial, the file is also encrypted for a key that is
 // not kept. Nothing is left after an error.
 func (j Job) Make(recipients []age.Recipient, write func(io.Writer, []age.Recipient) error) (proof Proof, err error) {
-	trial, err := age.GenerateX25519Identity()
+	trial, err := seal.NewFileKey()
 	if err != nil {
 		return proof, fmt.Errorf("draw a key: %w", err)
 	}

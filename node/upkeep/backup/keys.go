@@ -12,6 +12,7 @@ import (
 
 	"filippo.io/age"
 
+	"vigie/cluster/store/seal"
 	"vigie/internal/wait"
 	"vigie/watchlist/command"
 )
@@ -24,7 +25,7 @@ var ErrOtherKey = errors.New("the cluster's backups are not made for this key")
 
 // DrawKey gives a cluster a key of its own. The private key stays in the state, sealed like the list, until somebody has taken it.
 func DrawKey(state *command.BackupState) error {
-	key, err := age.GenerateX25519Identity()
+	key, err := seal.NewFileKey()
 	if err != nil {
 		return fmt.Errorf("draw the key of the backups: %w", err)
 	}
@@ -119,7 +120,7 @@ func (s *Service) adoptRecipients(ctx context.Context, state *command.BackupStat
 }
 
 func parseRecipients(keys []string) ([]age.Recipient, error) {
-	recipients, err := age.ParseRecipients(strings.NewReader(strings.Join(keys, "\n")))
+	recipients, err := seal.ReadRecipients(strings.NewReader(strings.Join(keys, "\n")))
 	if err != nil {
 		return nil, errors.New("not a list of public keys") // The cause may quote a line, which may be a private key.
 	}

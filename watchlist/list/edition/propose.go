@@ -98,14 +98,13 @@ func countCommon(lines, entries []*person) map[string]int {
 	return sure
 }
 
-// standing is what an entry is to the list of a file.
+// standing is what an entry is to the list of a file. It is 0 for one that has nothing to do with it.
 type standing uint8
 
 const (
-	outsider standing = iota
 	// A guest came with a smaller import, such as a file of additions, most of whose persons the file has too. A guest who is in the
 	// file joins the list. Nothing shows that another guest has left it.
-	guest
+	guest standing = iota + 1
 	member
 )
 

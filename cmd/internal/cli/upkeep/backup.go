@@ -13,6 +13,7 @@ import (
 	agefile "filippo.io/age"
 	"github.com/spf13/cobra"
 
+	"vigie/cluster/store/seal"
 	"vigie/cmd/internal/cli"
 	"vigie/internal/hint"
 	"vigie/node/upkeep/backup"
@@ -168,7 +169,7 @@ func readRecipients(f backupFlags) ([]agefile.Recipient, error) {
 	if err != nil {
 		return nil, fmt.Errorf("--recipients-file: %w", err)
 	}
-	more, err := agefile.ParseRecipients(bytes.NewReader(b))
+	more, err := seal.ReadRecipients(bytes.NewReader(b))
 	if err != nil {
 		// The cause may quote a line, which may be a private key.
 		return nil, hint.Wrap(cli.Usagef("--recipients-file: %s is not a list of public keys", f.recipientsFile),

@@ -13,6 +13,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"vigie/api/client"
+	"vigie/cluster/store/seal"
 	"vigie/cmd/internal/cli"
 	"vigie/internal/durable"
 	"vigie/internal/hint"
@@ -56,7 +57,7 @@ Nobody can read a backup without this file, and anybody who has it can read ever
 }
 
 func saveNewKey(path string) (recipient string, _ error) {
-	key, err := agefile.GenerateX25519Identity()
+	key, err := seal.NewFileKey()
 	if err != nil {
 		return "", fmt.Errorf("draw a key: %w", err)
 	}
