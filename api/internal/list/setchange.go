@@ -1,6 +1,7 @@
 package list
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"slices"
@@ -113,6 +114,11 @@ func (w *setWriter) findPage(ctx context.Context, isTrial bool) ([]*watchlist.En
 			return nil, "", err
 		}
 	}
+	if in.Act == actRelist && in.Entries == nil && in.After == "" {
+		if err := w.requireOneEnding(ctx, isTaken); err != nil {
+			return nil, "", err
+		}
+	}
 	return takePage(t.eachEntry(ctx, in.Entries, in.After), setChangePage, isTaken)
 }
 
@@ -133,6 +139,34 @@ func (w *setWriter) requireCount(ctx context.Context, isTaken func(*watchlist.En
 			fmt.Sprintf("more than a fifth of the list would be withdrawn: check the filter, and confirm with %d", count))
 	}
 	return err
+}
+
+// requireOneEnding refuses to bring back by a filter persons whose entries different acts have ended. Taking the end of a case back must
+// not list the man again who was acquitted before it. All entries that have run out count as one act.
+func (w *setWriter) requireOneEnding(ctx context.Context, isTaken func(*watchlist.Entry) bool) error {
+	acts := map[string]bool{}
+	for e, err := range w.table.eachEntry(ctx, nil, "") {
+		if err != nil {
+			return err
+		}
+		if !isTaken(e) {
+			continue
+		}
+		last, err := w.Node.Imports.FindLastChange(e)
+		if err != nil {
+			return err
+		}
+		act := "ran out"
+		if e.Status == watchlist.StatusWithdrawn {
+			act = cmp.Or(string(last.Batch), string(e.ID))
+		}
+		if acts[act] = true; len(acts) > 1 {
+			return request.FailField("invalid", "/filter", "several_endings",
+				"these entries did not all end together, and some persons may be rightly off the list: name the batch that ended them, "+
+					"or the entries")
+		}
+	}
+	return nil
 }
 
 // addNames names the persons of some results of a preview, the rejected ones first. That is audited as a reading of their entries.

@@ -108,6 +108,18 @@ func TestASelectionIsNeverWiderThanWhatWasTyped(t *testing.T) {
 	o.act(0, 2, "import", "undo", "first", "--entry", ids[0])
 }
 
+func TestAnAcquittedManDoesNotComeBackWithHisCase(t *testing.T) {
+	o := newListOffice(t)
+	ids := o.sendPersons("first", "A-1", "A-1", "A-1")
+	o.OK("entry", "withdraw", ids[0], "--kind", "lifted", "--reason", "acquitted")
+	ended := o.act(2, 0, "entry", "withdraw", "--case", "A-1", "--kind", "lifted")
+	o.Fails(cli.ExitFailure, "did not all end together", "entry", "relist", "--case", "A-1", "--reason", "by order", "--yes")
+	o.act(2, 2, "entry", "relist", "--case", "A-1", "--batch", ended.Batch)
+	if o.readEntry(ids[0]).Status != "withdrawn" {
+		t.Error("the acquitted man is wanted again")
+	}
+}
+
 func TestAPersonWhoComesBackHasOneRowAndOneHistory(t *testing.T) {
 	o := newListOffice(t)
 	ids := o.sendPersons("first", "A-1", "A-1")

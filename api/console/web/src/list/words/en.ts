@@ -123,6 +123,8 @@ export default {
   'many.write.relist': '{n, plural, one {List # entry again} other {List # entries again}}',
   'many.write.undo': '{n, plural, one {Undo for # entry} other {Undo for # entries}}',
   'rule.changed_since_batch': 'The entry was changed since. Undo that change first, or correct the entry.',
+  'rule.several_endings': 'These entries did not all end together, and some persons may be rightly off the list. ' +
+    'Tick those who come back, or open the withdrawal under Imports.',
   'rule.unknown_batch': 'This batch no longer exists: a batch is kept for 30 days.',
   'many.rejected': 'Rejected',
   'provisional.title': 'Provisional entries',

@@ -131,6 +131,8 @@ export default {
   'many.write.relist': '{n, plural, one {Réinscrire # fiche} other {Réinscrire # fiches}}',
   'many.write.undo': '{n, plural, one {Annuler pour # fiche} other {Annuler pour # fiches}}',
   'rule.changed_since_batch': 'La fiche a été modifiée depuis. Annulez d’abord cette modification, ou corrigez la fiche.',
+  'rule.several_endings': 'Ces fiches n’ont pas pris fin ensemble : certaines personnes ne sont peut-être plus recherchées. ' +
+    'Cochez celles qui reviennent, ou ouvrez le retrait dans Imports.',
   'rule.unknown_batch': 'Ce lot n’existe plus : un lot est gardé 30 jours.',
   'many.rejected': 'Refusée',
   'provisional.title': 'Fiches provisoires',

@@ -127,6 +127,8 @@ export default {
   'many.write.relist': '{n, plural, one {Inscrever de novo # ficha} other {Inscrever de novo # fichas}}',
   'many.write.undo': '{n, plural, one {Anular para # ficha} other {Anular para # fichas}}',
   'rule.changed_since_batch': 'A ficha foi alterada entretanto. Anule primeiro essa alteração, ou corrija a ficha.',
+  'rule.several_endings': 'Estas fichas não terminaram juntas: algumas pessoas podem já não ser procuradas. ' +
+    'Marque as que voltam, ou abra a retirada em Importações.',
   'rule.unknown_batch': 'Este lote já não existe: um lote é guardado 30 dias.',
   'many.rejected': 'Recusada',
   'provisional.title': 'Fichas provisórias',
