@@ -114,7 +114,7 @@ func TestObjectsAreClosed(t *testing.T) {
 	doc := contractDoc(t)
 	open := []string{
 		"StringMap", "SettingValues", "ListSettings", "ListRequest.wanted", "Inventory.accounts", "Inventory.by_legal_basis",
-		"SourceSettings.set", "SourceSettings.columns", "SourceSettings.values", "SourceSettings.answers",
+		"SourceSettings.set", "SourceSettings.columns", "SourceSettings.values", "SourceSettings.answers", "ImportReport.names",
 	}
 	for name, ref := range doc.Components.Schemas {
 		walkSchema(name, ref, func(where string, s *openapi3.Schema) {

@@ -87,7 +87,7 @@ func New(cfg Config) (*Client, error) {
 // unset are the parameters of which 0 or false says that they were not given.
 var unset = []string{
 	"limit", "min_index", "ending_within", "review_within", "offset", "changed_within",
-	"indistinct", "displaced", "unchanged_since", "exact", "at_post", "first", "forget", "per_person", "names",
+	"indistinct", "displaced", "unchanged_since", "exact", "at_post", "first", "forget", "per_person", "names", "own",
 }
 
 // dropEmpty removes the parameters that were not given: the generated calls send
