@@ -58,15 +58,14 @@ var NoArgs = Args(cobra.NoArgs, "no arguments")
 // ExactArgs is the rule of a command that takes n arguments, which need describes.
 func ExactArgs(n int, need string) cobra.PositionalArgs { return Args(cobra.ExactArgs(n), need) }
 
-// CompleteFlag offers words as the shell's completions for a flag of cmd.
-func CompleteFlag(cmd *cobra.Command, flag string, words []string) {
-	_ = cmd.RegisterFlagCompletionFunc(flag, cobra.FixedCompletions(words, cobra.ShellCompDirectiveNoFileComp))
-}
-
 // SetArgs gives the root of the commands its command line. Before a command runs, it refuses repeated flags, checks the characters of
 // each flag that was given, and rewrites those that have a Reader.
 func (env *Env) SetArgs(root *cobra.Command, args []string) {
 	root.SetArgs(append([]string{}, args...)) // For nil, cobra would take the arguments of the process.
+	if len(args) > 0 && (args[0] == cobra.ShellCompRequestCmd || args[0] == cobra.ShellCompNoDescRequestCmd) {
+		registerCompletions(root)
+		return // The line is unfinished, and nothing of it is run.
+	}
 	root.PersistentPreRunE = func(cmd *cobra.Command, _ []string) error {
 		typed := env.Typed()
 		typed.fail(refuseRepeatedFlags(cmd, args))
