@@ -133,8 +133,11 @@ func (r *replicator) noteWaiting(ctx context.Context, id watchlist.AdjudicationI
 
 func (r *replicator) noteAttached(ctx context.Context, a *watchlist.Adjudication) error {
 	note := command.Recheck{Records: []watchlist.AdjudicationID{a.ID}, AttachedSteps: len(a.Steps)}
-	_, err := r.Propose(ctx, command.New(replica.NodeActor, note))
-	return err
+	if _, err := r.Propose(ctx, command.New(replica.NodeActor, note)); err != nil {
+		return err
+	}
+	r.Log.Info("a record notes that its traveller is attached")
+	return nil
 }
 
 // copyToAll brings the members that answer up to date, side by side. Every voter keeps a copy. Beside a lone voter, one nonvoter does.

@@ -196,8 +196,7 @@ func TestE2EDeadDiskIsNotTakenForAQuietDay(t *testing.T) {
 	taken, _ := d.refer(d.match(d.officer, referredName))
 	d.awaitTraveller(taken.Id)
 	until(t, patience, "the record does not note the papers", func() bool {
-		s, err := nodes.Status(t.Context(), 0)
-		return err == nil && int64(s.Stamp.AppliedIndex) > taken.Index
+		return strings.Contains(string(readFile(t, nodes.LogFile(2))), "notes that its traveller is attached")
 	})
 
 	nodes.Kill9(2)
