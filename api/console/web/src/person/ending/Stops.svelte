@@ -7,8 +7,10 @@
 
   // Who waits or is held on an entry that is about to end, and which partners must be phoned.
   let { id }: { id: string } = $props()
-  const stops = untrack(() => readStops(id))
-  const answers = untrack(() => Promise.allSettled([stops, listPartnersToCall(id), listHeldOnOthers(id)]))
+  // A prisoner can pass from another warrant to this one between two readings. In this order, he is in one of them at least.
+  const heldOnOthers = untrack(() => listHeldOnOthers(id))
+  const stops = Promise.allSettled([heldOnOthers]).then(() => readStops(id))
+  const answers = untrack(() => Promise.allSettled([stops, listPartnersToCall(id), heldOnOthers]))
   let isSettled = false
   void answers.then(() => (isSettled = true))
 
