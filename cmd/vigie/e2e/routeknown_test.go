@@ -123,8 +123,9 @@ func playListedInError(c *routeCase) {
 }
 
 func playRefusedErasure(c *routeCase) {
+	want := 1
 	if c.route.country != "" {
-		c.t.Skip("a partner's court file has nothing of the owner's log")
+		want = 0 // A partner's court file has nothing of the owner's log.
 	}
 	p := c.list(nil)
 	hit := c.arrest(p)
@@ -133,7 +134,7 @@ func playRefusedErasure(c *routeCase) {
 	_, courtFile := c.readPapers(hit)
 	_, annex, _ := strings.Cut(courtFile, "<h2>Annexe C")
 	all, refused := strings.Count(annex, "× effacement"), strings.Count(annex, "× effacement définitif : refusé")
-	if all != 1 || refused != 1 {
+	if all != want || refused != want {
 		c.t.Errorf("the court file counts %d erasures, and %d of them as refused:\n%s", all, refused, annex)
 	}
 }
