@@ -51,4 +51,6 @@ type BackupFile struct {
 	SentTo string `cbor:"10,keyasint,omitempty"`
 	// HasList says that the cluster had an entry or a reported document by then.
 	HasList bool `cbor:"11,keyasint,omitempty"`
+	// Settings is the revision of the cluster's settings when the backup was begun.
+	Settings uint64 `cbor:"12,keyasint,omitempty"`
 }

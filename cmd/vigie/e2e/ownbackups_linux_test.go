@@ -165,6 +165,8 @@ func TestE2ECountryBurns(t *testing.T) {
 	must(t, err)
 	v.awaitBackupTasks("backup_failed", "setup_backup")
 	v.searchExampleEntry()
+	// The new leader now holds a backup whose settings name the dead destination. That one must not go to the next destination.
+	v.fails(exitFailure, "unmounted", "backup", "now")
 
 	prefix := strings.TrimSuffix(first.Name, first.TakenAt.Format("20060102T150405Z.vigie"))
 	plant := func(prefix string, days int) string {
@@ -189,7 +191,10 @@ func TestE2ECountryBurns(t *testing.T) {
 	must(t, os.Remove(drill))
 	phoenix := restoreOnEmptyMachine(t, elsewhere, "--identity", key)
 	phoenix.searchExampleEntry()
-	phoenix.has(phoenix.ok("settings", "show"), "10y", "777", elsewhere)
+	phoenix.has(phoenix.ok("settings", "show"), "10y", "777")
+	if to := phoenix.listBackups().To; to != elsewhere {
+		t.Errorf("the restored country sends its backups to %s, want %s", to, elsewhere)
+	}
 	phoenix.ok("backup", "now")
 	phoenix.awaitBackupTasks()
 	phoenix.ok("backup", "verify", filepath.Join(elsewhere, phoenix.listBackups().Last.Name), "--identity", key)

@@ -59,10 +59,8 @@ func (s *Service) attempt(ctx context.Context, settings *config.Settings) error 
 // makeAndSend makes a backup, unless today's is good and need only be sent from here. It then brings the destination up to date.
 func (s *Service) makeAndSend(ctx context.Context, state *command.BackupState, settings *config.Settings) (errMake error) {
 	w := s.findWork(state, settings)
-	_, errAbsent := os.Stat(filepath.Join(s.Folder, state.Last.Name))
-	holdsLast := state.Last.Name != "" && errAbsent == nil
 	hasFailedToMake := state.Failure != "" && state.IsUnmade
-	if w.isDue || w.isWanted || hasFailedToMake || w.isUnsent && !holdsLast {
+	if w.isDue || w.isWanted || hasFailedToMake || w.isUnsent && !s.canSend(&state.Last) {
 		if errMake = s.makeBackup(ctx); errMake != nil {
 			errMake = fmt.Errorf("make the backup: %w", errMake)
 		}
@@ -75,6 +73,15 @@ func (s *Service) makeAndSend(ctx context.Context, state *command.BackupState, s
 	}
 	return errMake
 }
+
+// canSend reports whether this node holds the backup, and the backup holds the present settings. A cluster that is restored from an
+// older one would go back to the destination or the secret that somebody has just replaced.
+func (s *Service) canSend(last *command.BackupFile) bool {
+	_, errAbsent := os.Stat(filepath.Join(s.Folder, last.Name))
+	return last.Name != "" && errAbsent == nil && last.Settings == s.readSettingsRevision()
+}
+
+func (s *Service) readSettingsRevision() uint64 { return s.cfg.Node.Replica.FSM.Settings().Revision }
 
 // prepare stores what the backup itself must hold: the prefix of its name, and the public key that a restored cluster goes on with.
 func (s *Service) prepare(state *command.BackupState) error {
@@ -104,7 +111,7 @@ func (s *Service) makeBackup(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	keys, hasList := s.ListRecipients(&state), s.HasList()
+	keys, hasList, settings := s.ListRecipients(&state), s.HasList(), s.readSettingsRevision()
 	proof, err := s.writeFile(ctx, file.Name, keys)
 	if err != nil {
 		return err
@@ -112,7 +119,7 @@ func (s *Service) makeBackup(ctx context.Context) error {
 	s.cfg.Logger.Info("a backup was verified", "event", "backup", "index", proof.Index, "file", file.Name, "sha256", proof.SHA256)
 	made := command.BackupFile{
 		Name: file.Name, Node: proof.Node, Taken: file.Taken.UnixMilli(), Index: proof.Index, Bytes: proof.Bytes, SHA256: proof.SHA256,
-		Recipients: keys, Lacks: proof.Lacks, Gaps: len(proof.Gaps), HasList: hasList,
+		Recipients: keys, Lacks: proof.Lacks, Gaps: len(proof.Gaps), HasList: hasList, Settings: settings,
 	}
 	return s.Change(ctx, func(state *command.BackupState) error {
 		if !slices.ContainsFunc(keys, func(key string) bool { return slices.Contains(state.Last.Recipients, key) }) {
