@@ -134,7 +134,7 @@ $(WEB)/node_modules/.installed: $(WEB)/package.json $(WEB)/package-lock.json
 	@touch $@
 
 $(CONSOLE): $(WEB)/node_modules/.installed $(WEB)/index.html $(WEB)/docs.html $(WEB)/vite.config.ts api/openapi.yaml \
-	$(shell find docs/guide $(WEB)/demo $(WEB)/src $(WEB)/public $(WEB)/texts.js internal/texts/console \
+	$(shell find docs/guide $(WEB)/demo $(WEB)/src $(WEB)/public $(WEB)/texts.js $(WEB)/typeface.js internal/texts/console \
 		-type f ! -name schema.d.ts ! -path '*/src/shared/*')
 	cd $(WEB) && npm run --silent build
 

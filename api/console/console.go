@@ -20,7 +20,7 @@ var pages embed.FS
 // policy allows what comes from this node, photos that the page itself made, and
 // nothing else: no inline script or style, no other host.
 const policy = "default-src 'none'; script-src 'self'; style-src 'self'; connect-src 'self'; img-src 'self' blob:; " +
-	"manifest-src 'self'; base-uri 'none'; form-action 'none'; frame-ancestors 'none'"
+	"font-src 'self'; manifest-src 'self'; base-uri 'none'; form-action 'none'; frame-ancestors 'none'"
 
 // page is one embedded file as it is served.
 type page struct {
@@ -33,7 +33,7 @@ type page struct {
 // kinds are the media types of what is served, whatever the machine calls them.
 var kinds = map[string]string{
 	".html": "text/html; charset=utf-8", ".css": "text/css; charset=utf-8", ".js": "text/javascript; charset=utf-8",
-	".svg": "image/svg+xml", ".png": "image/png", ".webmanifest": "application/manifest+json",
+	".svg": "image/svg+xml", ".png": "image/png", ".webmanifest": "application/manifest+json", ".woff2": "font/woff2",
 }
 
 // loadFiles lists what is served by address. The console takes the notice's place.

@@ -38,6 +38,15 @@ const dropHydration: Plugin = {
   },
 }
 
+/** The bundler notes the licences of scripts only. This puts the typeface's beside them, where tools/notices.sh finds it. */
+const noteTypeface: Plugin = {
+  name: 'note-typeface',
+  async generateBundle() {
+    const source = await this.fs.readFile('node_modules/inter-ui/LICENSE.txt')
+    this.emitFile({ type: 'asset', fileName: '.vite/license-inter.txt', source })
+  },
+}
+
 /** The modules that start a page. */
 const ungrouped = /\.(html|css)$|\/src\/(docs\/|main\.ts|lib\/polyfill\.ts|shell\/(opened\.ts|App\.svelte|Current\.svelte))/
 
@@ -45,7 +54,7 @@ const ungrouped = /\.(html|css)$|\/src\/(docs\/|main\.ts|lib\/polyfill\.ts|shell
 // the page's policy allows nothing inline. The API's page is built apart, in the mode "docs", so that the console's first screen can be
 // one file without sharing it.
 export default defineConfig(({ mode }) => ({
-  plugins: [svelte(), paintEarly, renderGuides, dropHydration],
+  plugins: [svelte(), paintEarly, renderGuides, dropHydration, noteTypeface],
   build: {
     outDir: '../pages/app',
     emptyOutDir: mode !== 'docs',

@@ -9,7 +9,8 @@ const languages = { fr: ['Français', fr], en: ['English', en], pt: ['Português
 /** Fails unless all of an element lies in the window, with nothing over its corners or its middle. */
 export async function expectWhole(element, where) {
   await element.waitFor()
-  const isWhole = await element.evaluate((part) => {
+  const isWhole = await element.evaluate(async (part) => {
+    await document.fonts.ready
     const e = part.getClientRects().length > 1 ? part.parentElement : part // Text that wraps has no box of its own.
     const { left, right, top, bottom } = e.getBoundingClientRect()
     const inset = Math.min(6, (bottom - top) / 3)

@@ -130,3 +130,34 @@ test('the page paints before any other file is here, and tells a browser that is
   assert.equal(await page.getByLabel(fr.login, { exact: true }).isVisible(), false)
   await context.close()
 })
+
+test('the typeface comes at once on a good link, and on a thin one not before the screen is locked', async () => {
+  const hasInter = () => [...document.fonts].some(({ family, status }) => family === 'Inter' && status === 'loaded')
+  const quick = await seated('moussa', { viewport })
+  await quick.page.waitForFunction(hasInter)
+  await quick.context.close()
+
+  const fonts = []
+  let wire
+  const setLink = (bytesPerSecond) => wire.send('Network.emulateNetworkConditions',
+    { offline: false, latency: 0, downloadThroughput: bytesPerSecond, uploadThroughput: -1 })
+  const { page, context, wrong } = await seated('moussa', { viewport, async first(page) {
+    page.on('request', (request) => request.resourceType() === 'font' && fonts.push(request))
+    wire = await page.context().newCDPSession(page)
+    await wire.send('Network.enable')
+    await setLink(50_000)
+  } })
+  await setLink(-1) // As after a reload from the device's own files, nothing now tells of the thin link.
+  await page.reload()
+  await page.locator('#name').fill('Xavier Quintrell')
+  await press(page, fr.search)
+  await page.locator('#lead-title').waitFor()
+  assert.equal(fonts.length, 0)
+  await press(page, 'Menu')
+  await page.getByRole('button', { name: /^Verrouiller/ }).click()
+  await page.waitForFunction(hasInter)
+  assert.equal(fonts.length, 1)
+  assert.ok((await (await fonts[0].response()).body()).length < 40_000)
+  assert.deepEqual(wrong, [])
+  await context.close()
+})

@@ -15,7 +15,7 @@ var pages embed.FS
 
 // pagePolicy lets the page frame the console, and lets nobody frame the page.
 const pagePolicy = "default-src 'none'; script-src 'self'; style-src 'self'; connect-src 'self'; img-src 'self'; frame-src 'self'; " +
-	"base-uri 'none'; form-action 'none'; frame-ancestors 'none'"
+	"font-src 'self'; base-uri 'none'; form-action 'none'; frame-ancestors 'none'"
 
 func servePage(w http.ResponseWriter, r *http.Request) {
 	w.Header().Set("Content-Security-Policy", pagePolicy)

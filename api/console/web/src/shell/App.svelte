@@ -11,6 +11,7 @@
   import { recovered } from '../referral/skipped'
   import { listUnsent } from '../referral/unsent'
   import Icon from '../ui/Icon.svelte'
+  import { showTypeface } from '../ui/typeface'
   import { hasTwoColumns } from '../ui/width.svelte'
   import Current from './Current.svelte'
   import Header from './Header.svelte'
@@ -35,6 +36,8 @@
     e.preventDefault()
     e.returnValue = true // Chrome before version 119 asks only then.
   }
+
+  $effect.pre(showTypeface)
 
   // The other roles learn of decisions and releases in the second line's queue.
   const officer = $derived(session.me?.role === 'officer' && ['in', 'locked'].includes(session.phase) && session.me.id)
