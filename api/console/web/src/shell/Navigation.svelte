@@ -22,9 +22,9 @@
     return () => document.body.classList.remove('with-sidebar')
   })
   $effect(() => (long && current?.in !== 'border' ? addRootClass('dense') : undefined))
-  let icons = $state.raw<Record<string, IconNode>>({})
+  let icons = $state.raw<Record<string, IconNode>>()
   $effect(() => {
-    if (long) import('./icons').then((part) => (icons = part.icons), () => {})
+    if (long) import('./icons').then((part) => (icons = part.icons), () => (icons = {}))
   })
   let unfolded = $state(false)
   let nav = $state<HTMLElement>()
@@ -47,12 +47,12 @@
 {#snippet tab(s: Screen)}
   {const count = $derived(s.waiting?.() ?? troubles[s.at])}
   <a href={to(s.at)} aria-current={s === current ? 'page' : undefined} onclick={() => (unfolded = false)}>
-    {#if long}<Icon of={icons[s.at] ?? []} />{/if}{t(s.title)}
+    {#if long}<Icon of={icons?.[s.at] ?? []} />{/if}{t(s.title)}
     {#if count}<span class="count" aria-hidden="true">{count}</span>{/if}
   </a>
 {/snippet}
 
-{#if all.length > 1}
+{#if all.length > 1 && (icons || !long)}
   <nav class={['screens', { long, crowded: all.length > 12, unfolded }]} aria-label={t('nav.label')}>
     {#if long}<p class="brand"><img src="/icon.svg" alt="" width="28" height="28" />{t('app.title')}</p>{/if}
     <div bind:this={nav} bind:clientWidth={width}>
