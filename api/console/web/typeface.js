@@ -11,7 +11,7 @@ const letters = [
   listRange(0xa0, 0x17f),
   // The alphabets of Wolof, Pulaar, Serer, Manding, Hausa, Akan, Ewe, Yoruba and Igbo, and their tone marks.
   'ƁɓƇƈƊɗƉɖƎǝƏəƐɛƑƒƔɣƖɩƘƙƝɲƆɔƤƥƬƭƱʊƲʋƳƴƷʒǸǹḾḿṄṅṢṣẸẹẼẽỊịỌọỤụʼ\u0300\u0301\u0302\u0303\u0304\u0308\u030c\u0323',
-  '\u202f‑–—‘’“”•…‹›€←→−≈≤≥',
+  '\u202f‑–—‘’“”•…‹›€№←→−≈≤≥',
 ].join('')
 
 const whole = readFileSync(new URL(import.meta.resolve('inter-ui/variable/InterVariable.woff2')))
