@@ -103,12 +103,6 @@ const steps = [
   },
 ]
 
-async function listTasks() {
-  await screen.getByRole('link', { name: /node1/ }).first().waitFor()
-  await screen.getByRole('tab', { name: /^À faire/ }).waitFor()
-  return findTasks(screen).getByRole('listitem').allInnerTexts()
-}
-
 test('the start page shows a country with a month behind it, and nothing to do', async () => {
   await page.goto(readPrinted('start'))
   await page.getByText('Authorization').waitFor()
@@ -143,8 +137,9 @@ test('the tour is walked forwards by hand, and backwards without a touch on the 
     await step(false)
   }
   await press(/^Administrateur$/)
-  await findTasks(screen).getByText(/Victor Almeran/).first().waitFor()
-  assert.deepEqual((await listTasks()).filter((task) => !/^Victor Almeran · Remis/.test(task)), [])
+  await findTasks(screen).getByText('Rien ne demande votre attention').waitFor()
+  await screen.getByRole('tab', { name: 'Contrôles récents' }).click()
+  await screen.getByText(/^Victor Almeran · Remis/).waitFor()
 })
 
 test('a step that is left halfway disturbs no other', async () => {

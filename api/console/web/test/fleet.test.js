@@ -54,7 +54,7 @@ test('the silent post among 45 is found, and a withdrawal names it', { skip: mis
   assert.ok((await page.getByText(phone).first().boundingBox()).y < sizes.desktop.height, 'the phone is seen without scrolling')
   await page.getByText(/^Inconnu depuis le/).waitFor()
   await page.evaluate(() => (location.hash = '#/nodes/posts'))
-  const rows = page.getByRole('region', { name: 'Postes à liaison lente' }).getByRole('listitem')
+  const rows = page.getByRole('region', { name: 'Postes ayant leur propre serveur' }).getByRole('listitem')
   await rows.nth(44).waitFor()
   assert.match(await rows.first().innerText(), /salemata.*À traiter/s)
   assert.equal(await rows.getByText('À traiter').count(), 1)

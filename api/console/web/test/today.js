@@ -3,6 +3,7 @@ import { test } from 'node:test'
 import { accessible, fits, shot, sizes } from './browser.js'
 import { en, fr, pt } from './catalogue.js'
 import { findTasks } from './person.js'
+import { laptop, phone } from './sizes.js'
 import { seated, until, wanted, wantedEntry, world } from './world.js'
 
 const officer = await seated('jour.agent')
@@ -144,6 +145,55 @@ test('an administrator has four sections and links to the remedies, where a supe
   await admin.getByRole('button', { name: pt['nav.more'], exact: true }).click()
   await accessible(admin, 'the sections on a phone')
   await shot(admin, 'today-sections')
+  await context.close()
+})
+
+/** Puts edge posts and partners into the node's answers. The first post is silent, and the second partner sends by courier. */
+async function simulateCountry(admin, posts, origins) {
+  const formatAgo = (minutes) => new Date(Date.now() - minutes * 60_000).toISOString()
+  const read = async (path) => (await admin.request.get(world.url + path)).json()
+  const [status, day] = [await read('/v1/cluster'), await read('/v1/today')]
+  const names = Array.from({ length: posts }, (_, i) => (i ? `poste-${i}` : 'Rosso'))
+  // The others' contact lies ahead, so that it does not age however slow the test is.
+  const items = names.map((name, i) => ({ name, state: 'joined', condition: 'ok', asked_at: formatAgo(i ? -5 : 185) }))
+  const title = { fr: 'Rosso ne répond plus', en: '', pt: '' }
+  const tasks = [{ code: 'post_silent', subject: 'Rosso', level: 'danger', title, page: 'nodes/post/Rosso' }]
+  const partners = origins.map((origin, i) => ({ origin, age_ms: i === 1 ? 3 * 86_400_000 : 5000, verified_at: formatAgo(0) }))
+  const answers = {
+    'edge-posts?*': { items },
+    cluster: { ...status, tasks, partners },
+    today: { ...day, posts: names.map((post) => ({ ...day.all, post })) },
+  }
+  await admin.unrouteAll()
+  for (const [path, json] of Object.entries(answers)) {
+    await admin.route(`**/v1/${path}`, (route) => route.fulfill({ json, headers: { 'Cache-Control': 'no-store' } }))
+  }
+  await admin.goto(world.url)
+  await findCountry(admin).getByRole('link', { name: /Rosso Injoignable depuis 3.heures/ }).waitFor()
+  await admin.getByRole('heading', { name: fr['today.by_hour'] }).waitFor()
+}
+
+test('the picture has each link and last contact, and fills its space with 1 post as with 45', async () => {
+  const { page: admin, context } = await seated('jour.admin', { role: 'administrator', viewport: laptop, hasTouch: false })
+  const country = findCountry(admin)
+  const neighbours = ['MLI', 'GMB', 'GIN', 'MRT', 'GNB']
+  for (const [posts, partners, links, broken] of [[1, 2, 3, 2], [3, 3, 6, 2], [12, 2, 3, 1], [45, 5, 2, 0]]) {
+    await admin.setViewportSize(laptop)
+    await simulateCountry(admin, posts, neighbours.slice(0, partners))
+    await country.getByRole('link', { name: /Gambie Liste d’il y a 3.jours/ }).waitFor()
+    assert.equal(await country.getByRole('link', { name: /poste-\d+ En contact/ }).count(), posts - 1)
+    const counts = [await country.locator('[data-linked]').count(), await country.locator('[data-linked=false]').count()]
+    assert.deepEqual(counts, [links, broken])
+    const [card, lastPost] = [await country.boundingBox(), await country.getByRole('listitem').last().boundingBox()]
+    const gap = card.y + card.height - lastPost.y - lastPost.height
+    assert.ok(gap > 0 && gap < 30, `${posts} posts end ${gap} px above the card's edge`)
+    await accessible(admin, `${posts} posts`)
+    await shot(admin, `today-${posts}-posts`)
+    await admin.setViewportSize(phone)
+    await fits(admin, `${posts} posts on a phone`)
+    await shot(admin, `today-${posts}-posts-phone`, { element: country })
+    await admin.emulateMedia({ colorScheme: posts === 1 || posts === 12 ? 'dark' : 'light' })
+  }
   await context.close()
 })
 

@@ -1,72 +1,74 @@
-<!-- The centre's servers, the partners and the posts, each with its state. -->
+<!-- The picture of the country: the centre's servers, and its links to the partners and the posts. -->
 <script lang="ts">
-  import { Check, House, TriangleAlert } from 'lucide'
-  import { age, Card, Icon, Note, type Schemas, t, to } from '../office/kit'
-  import type { Unit } from './units'
+  import { Building2, House } from 'lucide'
+  import { isSameOffice } from '../office/services'
+  import { age, Card, Chart, Empty, Icon, Note, type Schemas, t, to } from '../office/kit'
+  import { hasTwoColumns } from '../ui/width.svelte'
+  import { formatCount, listBars, measures } from './counts'
+  import Tiles from './Tiles.svelte'
+  import { bundleLinks, describeHome, type Unit } from './units'
+  import Wires from './Wires.svelte'
 
-  type Props = { status: Schemas['ClusterStatus']; servers: Unit[]; posts: Unit[]; partners: Unit[]; knowsPosts: boolean }
-  let { status, servers, posts, partners, knowsPosts }: Props = $props()
+  type Props = { status: Schemas['ClusterStatus']; day?: Schemas['Today']; servers: Unit[]; posts: Unit[]; partners: Unit[] }
+  let { status, day, servers, posts, partners, knowsPosts }: Props & { knowsPosts: boolean } = $props()
+  /** So many posts or partners have a link each in the picture. More share a box, and one link. */
+  const mostApart = 3
+  /** Among more posts than this, those with nothing to say show only their names. */
+  const mostWithContact = 15
   const { home, last_backup: backup, stamp } = $derived(status)
   const isCutOff = $derived(home ? !home.linked : !stamp.connected)
   const backupState = $derived(backup ? t('today.backup.last', { age: age(backup.age_s * 1000) }) : t('today.backup'))
-  const homeState = $derived(home?.linked ? t('unit.current') : t('unit.silent.since', { age: age(stamp.age_ms) }))
+  const arePostsBoxed = $derived(posts.length > (hasTwoColumns() ? mostApart : 1))
+  const arePartnersBoxed = $derived(partners.length > mostApart)
+  const quiet = $derived(posts.length > mostWithContact ? posts.filter((unit) => !unit.state) : [])
 </script>
 
-{#snippet tiles(units: Unit[], kind: string)}
-  {#if units.length}
-    <ul class={kind}>
-      {#each units as { name, tone, icon, state, href } (name)}
-        <li data-tone={tone}>
-          <svelte:element this={href ? 'a' : 'div'} {href} title={name}>
-            <b><Icon of={icon ?? (tone === 'good' ? Check : TriangleAlert)} /> <bdi>{name}</bdi></b>
-            {#if state}<span>{state}</span>
-            {:else if href}<span class="unseen">{t(tone === 'good' ? 'unit.heard' : 'today.unknown')}</span>{/if}
-          </svelte:element>
-        </li>
-      {/each}
-    </ul>
+{#snippet activity({ name }: Unit)}
+  {const post = $derived(day?.posts.find((one) => isSameOffice(one.post ?? '', name)))}
+  {#if day && post}
+    <div class="activity">
+      <dl>{#each measures as measure (measure)}<div><dt>{t(`today.${measure}`)}</dt><dd>{formatCount(post, measure)}</dd></div>{/each}</dl>
+      <Chart title={t('today.hours', { post: name })} bars={listBars(day, post, 'searches')} height={150}
+        unknown={t('today.unknown')} />
+    </div>
   {/if}
 {/snippet}
 
 <Card title={t('today.country')}>
-  {#snippet aside()}
-    <a class="hint" href={to('nodes', 'backup')}>{backupState}</a>
-  {/snippet}
+  {#snippet aside()}<a class="hint" href={to('nodes', 'backup')}>{backupState}</a>{/snippet}
   {#if isCutOff}<Note>{t('today.cut')}</Note>{:else if home}<p class="hint">{t('today.at_home')}</p>{/if}
   <div class="above">
-    <section class="group" aria-label={t('today.centre')}>
+    <section class="box" aria-label={t('today.centre')}>
       <h3><Icon of={House} /> {t('today.centre')}</h3>
-      {@render tiles(home ? [{ name: t('today.link'), tone: home.linked ? 'good' : 'danger', state: homeState }] : servers, 'large')}
+      <Tiles units={home ? [describeHome(status)] : servers} look="medium" />
     </section>
-    <section class="group" aria-label={t('nav.partners')}>
-      <h3>{t('nav.partners')}</h3>
-      {@render tiles(partners, 'beside')}
+    <Wires units={arePartnersBoxed ? bundleLinks(partners) : partners} />
+    <section class={{ box: arePartnersBoxed }} aria-label={t('nav.partners')}>
+      <Tiles units={partners} look={arePartnersBoxed ? 'medium' : 'column'} />
       {#if !partners.length}<p class="hint">{t('today.partners.none')}</p>{/if}
     </section>
   </div>
-  <section class="group" aria-label={t('posts.title')}>
-    <h3>{t('posts.title')}</h3>
-    {@render tiles(posts.filter((unit) => unit.state), 'large')}
-    {@render tiles(posts.filter((unit) => !unit.state), 'small')}
-    {#if !knowsPosts && !home}<p class="hint">{t('today.posts.some')}</p>
-    {:else if !posts.length}<p class="hint">{t('today.posts.none')}</p>{/if}
+  <Wires units={arePostsBoxed ? bundleLinks(posts) : posts} isDown />
+  <section class={['posts', { box: arePostsBoxed }]} aria-label={t('posts.title')}>
+    {#if arePostsBoxed}
+      <h3>{t('trouble.posts', { n: posts.length })} <span class="hint">{t('today.posts.order')}</span></h3>
+      <Tiles units={posts.filter((unit) => !quiet.includes(unit))} look="large" />
+      <Tiles units={quiet} look="small" />
+    {:else if posts.length}<Tiles units={posts} look="row" more={activity} />
+    {:else if knowsPosts || home}<Empty icon={Building2}><p>{t('today.posts.none')}</p></Empty>{/if}
+    {#if !knowsPosts && !home}<p class="hint">{t('today.posts.some')}</p>{/if}
   </section>
 </Card>
 
 <style>
-  .above { display: grid; grid-template-columns: repeat(auto-fit, minmax(min(19rem, 100%), 1fr)); gap: var(--gap); margin: var(--gap) 0; }
-  .group { padding: var(--gap); border: 1px solid var(--rule); border-radius: var(--radius-card); }
+  .above { display: grid; grid-template-columns: 1fr clamp(1rem, 5%, 3rem) 1fr; margin-top: var(--gap); }
+  section { display: flex; flex-direction: column; justify-content: center; gap: .3rem; min-width: 0; }
+  .box { padding: var(--gap); border: 1px solid var(--rule); border-radius: var(--radius-card); }
+  .posts, section > :global(ul:last-of-type) { flex: 1 0 auto; }
   h3 { margin: 0; color: var(--ink); }
-  ul { display: grid; gap: .3rem; margin: .3rem 0 0; padding: 0; list-style: none; font-size: var(--text-small); line-height: 1.3; }
-  .large { grid-template-columns: repeat(auto-fill, minmax(min(12rem, 100%), 1fr)); }
-  .above .large { grid-template-columns: repeat(auto-fit, minmax(6.5rem, 1fr)); }
-  .beside { grid-template-columns: repeat(auto-fill, minmax(6.5rem, 1fr)); }
-  .small { grid-template-columns: repeat(auto-fill, minmax(6.8rem, 1fr)); }
-  li > :global(*) { display: grid; align-content: center; height: 100%; min-height: calc(var(--control) - 10px); padding: .15rem .5rem; }
-  li > :global(:is(a, div)) { border: 1px solid var(--rule); border-radius: var(--radius); text-decoration: none; }
-  li:is([data-tone='danger'], [data-tone='warn']) > :global(*) { border-color: var(--tone); background: var(--tint); }
-  b { overflow: hidden; color: var(--tone); font-weight: 600; text-overflow: ellipsis; white-space: nowrap; }
-  li:not([data-tone='danger'], [data-tone='warn']) bdi, span { color: var(--ink); }
-  .small b { font-weight: 400; }
-  li { position: relative; min-width: 0; }
+  h3 span { float: right; font-weight: 400; }
+  .activity { flex: 1; display: grid; align-content: space-evenly; gap: var(--gap); padding: var(--gap) var(--pad); }
+  dl { display: grid; grid-template-columns: repeat(auto-fit, minmax(max(5.5rem, 22%), 1fr)); gap: var(--gap); margin: 0; }
+  dt { color: var(--soft); }
+  dd { margin: 0; font-size: var(--text-title); font-weight: 600; }
 </style>

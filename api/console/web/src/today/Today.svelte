@@ -9,7 +9,7 @@
   import Country from './Country.svelte'
   import { listCountryTasks } from './country'
   import { listBars } from './counts'
-  import { listClearances, listEnded, listPersonTasks } from './persons'
+  import { listClearances, listEnded, listPersonTasks, listTrails } from './persons'
   import { makeClearanceSource, makeSource, readSources, type Source } from './source'
   import Stats from './Stats.svelte'
   import { sortTasks } from './task'
@@ -20,8 +20,6 @@
 
   let { id }: { id: string } = $props()
   const refreshEvery = 10_000
-  /** For so many milliseconds, a stop that has ended stands among the tasks. */
-  const newsFor = 2 * 86_400_000
   const [decides, isOwner, mayCount] = ['verdicts.decide', 'entries.write', 'statistics.exact'].map((may) => session.may(may))
   const counts = makeSource<Schemas['Today']>((signal) => api.GET('/v1/today', { signal }))
   const stops = makeSource<Schemas['StopList']>((signal) => api.GET('/v1/stops', { signal }))
@@ -45,8 +43,7 @@
   const tasks = $derived.by(() => {
     const persons = listPersonTasks(stops.value?.data)
     const travellers = decides ? listTravellerTasks(queue.cards, day, persons.flatMap((task) => task.tickets)) : []
-    const news = listEnded(stops.value?.data, session.nodeNow - newsFor)
-    return sortTasks([...persons, ...travellers, ...(status ? listCountryTasks(status) : []), ...news])
+    return sortTasks([...persons, ...travellers, ...(status ? listCountryTasks(status) : []), ...listTrails(stops.value?.data)])
   })
   const heading = $derived(`${t('today.tasks')} · ${tasks.length}`)
   const tabs = $derived([{ key: 'tasks', label: heading }, { key: 'recent', label: t('today.recent') }])
@@ -124,7 +121,8 @@
       </div>
       <div class="whole">
         <Stats {status} {day} {present} {edges} {knowsPosts} />
-        {#if status}<Country {status} {servers} posts={arrangePosts(edges, present ?? [], day)} partners={abroad} {knowsPosts} />
+        {#if status}
+          <Country {status} {day} {servers} posts={arrangePosts(edges, present ?? [], { status, day })} partners={abroad} {knowsPosts} />
         {:else}<div class="placeholder"></div>{/if}
       </div>
     </div>
@@ -141,6 +139,7 @@
     .side, .whole { min-width: 0; min-height: 0; }
     .whole { order: -1; }
     .side > :global(:first-child), .whole > :global(.panel) { flex: 1 1 0; overflow-y: auto; }
+    .whole > :global(.panel) { display: flex; flex-direction: column; }
   }
   @media (max-width: 74.99rem) {
     .side > section { max-height: 90vh; overflow-y: auto; }

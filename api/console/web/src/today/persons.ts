@@ -10,6 +10,9 @@ type StopList = Schemas['StopList']
 /** A row, with the stop that it is about and the tickets that it names. */
 type PersonTask = Task & { stop: Stop; tickets: string[] }
 
+/** For so many milliseconds, a sighting stands among the tasks. */
+const freshFor = 2 * 86_400_000
+
 const findPerson = (stop: Stop) => stop.person_id ?? stop.entry_id
 const explainRelisting = ({ escaped, free }: Stop) => t(`today.arrests.${escaped ? 'escaped' : free ? 'free' : 'wrong'}`)
 
@@ -70,14 +73,20 @@ function describeEnding({ outcome, measure, escaped, partner, post, at, title }:
   return t('today.seen', { at: moment(at), place: place || t('status.nopost') })
 }
 
-/** Lists how the last stop of each person without a task has ended. since leaves the older ones out, in Unix milliseconds. */
-export function listEnded(list?: StopList, since = 0): Task[] {
+/** Lists how the last stop of each person without a task has ended. */
+export function listEnded(list?: StopList): PersonTask[] {
   const withTask = new Set(listPersonTasks(list).map(({ stop }) => findPerson(stop)))
-  const ended = (list?.ended ?? []).filter((stop) => !withTask.has(findPerson(stop)) && Date.parse(stop.at) >= since)
+  const ended = (list?.ended ?? []).filter((stop) => !withTask.has(findPerson(stop)))
   return keepFirst(ended.map((stop) => ({
     tone: stop.escaped ? 'warn' : 'calm', icon: Eye, title: `${nameEntry(stop)} · ${describeEnding(stop)}`, note: describeStops([stop]),
     href: linkStop(stop), stop, tickets: [],
   })))
+}
+
+/** Lists the wanted persons who were seen or have escaped lately. Their owner can follow that up, but not a stop that is over. */
+export function listTrails(list?: StopList): Task[] {
+  const isTrail = ({ outcome, escaped }: Stop) => outcome === 'seen' || outcome === 'object_seen' || escaped
+  return listEnded(list).filter(({ stop }) => isTrail(stop) && session.nodeNow - Date.parse(stop.at) < freshFor)
 }
 
 export const listClearances = (list?: Schemas['ClearanceList']): Task[] => (list?.items ?? []).map((one) => ({

@@ -171,7 +171,7 @@ export default {
   'faces.start': 'Resume everywhere',
   'faces.start.help': 'All posts will compare faces again.',
   'faces.tab': 'Faces',
-  'posts.slow': 'Posts with a poor link',
+  'posts.slow': 'Posts with their own server',
   'posts.none': 'None. Over satellite or 2G, a post follows the country’s signed list instead of being a node.',
   'posts.title': 'Posts',
   'posts.troubled': '{n} in trouble',

@@ -181,7 +181,7 @@ export default {
   'faces.start': 'Reprendre partout',
   'faces.start.help': 'Tous les postes comparent de nouveau les visages.',
   'faces.tab': 'Visages',
-  'posts.slow': 'Postes à liaison lente',
+  'posts.slow': 'Postes ayant leur propre serveur',
   'posts.none': 'Aucun. Par satellite ou 2G, un poste suit la liste signée du pays au lieu d’être un serveur.',
   'posts.title': 'Postes',
   'posts.troubled': '{n} à traiter',

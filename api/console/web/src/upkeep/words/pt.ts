@@ -175,7 +175,7 @@ export default {
   'faces.start': 'Retomar em todos os postos',
   'faces.start.help': 'Todos os postos voltam a comparar rostos.',
   'faces.tab': 'Rostos',
-  'posts.slow': 'Postos com ligação fraca',
+  'posts.slow': 'Postos com servidor próprio',
   'posts.none': 'Nenhum. Por satélite ou 2G, um posto segue a lista assinada do país em vez de ser um nó.',
   'posts.title': 'Postos',
   'posts.troubled': '{n} a resolver',
