@@ -9721,6 +9721,7 @@ components:
         searched_at: {type: string, format: date-time}
         colleague: {type: boolean, description: 'Another account searched.'}
         ticket: {$ref: '#/components/schemas/Ticket'}
+        same_papers: {type: boolean, description: 'Only in a manifest: that traveller was referred with all that this row says.'}
 
     SkipInput:
       type: object
@@ -10216,6 +10217,7 @@ components:
         ask_for: {type: array, items: {$ref: '#/components/schemas/Settle'}}
         cleared: {$ref: '#/components/schemas/Cleared'}
         receipt: {type: string}
+        open_referrals: {type: array, items: {$ref: '#/components/schemas/OpenReferral'}}
         warnings: {type: array, items: {$ref: '#/components/schemas/ManifestWarning'}}
     ThumbnailRequest:
       type: object

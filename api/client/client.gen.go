@@ -7331,8 +7331,9 @@ type ManifestTraveller struct {
 	Documents []DocumentFinding `json:"documents,omitempty,omitzero"`
 
 	// Line The line or row of the file where the traveller begins, from 1. A PAXLST message may be one line.
-	Line    int                      `json:"line"`
-	Outcome ManifestTravellerOutcome `json:"outcome"`
+	Line          int                      `json:"line"`
+	OpenReferrals []OpenReferral           `json:"open_referrals,omitempty,omitzero"`
+	Outcome       ManifestTravellerOutcome `json:"outcome"`
 
 	// Person What was read of a traveller, and searched.
 	Person ManifestPerson `json:"person"`
@@ -7882,9 +7883,12 @@ type Offices struct {
 // OpenReferral Somebody who waits or is held at the caller's post. That traveller may be this one, or a namesake.
 type OpenReferral struct {
 	// Colleague Another account searched.
-	Colleague  bool      `json:"colleague,omitempty,omitzero"`
-	EntryId    EntryId   `json:"entry_id"`
-	Id         EntryId   `json:"id"`
+	Colleague bool    `json:"colleague,omitempty,omitzero"`
+	EntryId   EntryId `json:"entry_id"`
+	Id        EntryId `json:"id"`
+
+	// SamePapers Only in a manifest: that traveller was referred with all that this row says.
+	SamePapers bool      `json:"same_papers,omitempty,omitzero"`
 	SearchedAt time.Time `json:"searched_at"`
 
 	// Ticket The number by which people name a stop. Two stops can share one, so programs go by ids.

@@ -143,7 +143,7 @@ func travellerOut(p *manifest.Person, position int, lead *client.Lead) client.Ma
 	if lead != nil {
 		out.Outcome, out.QueryId, out.Receipt = client.ManifestTravellerOutcome(lead.Outcome), lead.QueryId, lead.Receipt
 		out.Candidates, out.Truncated, out.Documents, out.AskFor = lead.Candidates, lead.Truncated, lead.Documents, lead.AskFor
-		out.Cues, out.Cleared = append(out.Cues, lead.Cues...), lead.Cleared
+		out.Cues, out.Cleared, out.OpenReferrals = append(out.Cues, lead.Cues...), lead.Cleared, lead.OpenReferrals
 		isUnread := p.PartlyRead() && out.Outcome != client.ManifestTravellerOutcomeRefer
 		if isUnread || lead.Outcome == client.LeadOutcomeNotChecked {
 			out.Outcome = client.ManifestTravellerOutcomeNotScreened
@@ -260,6 +260,9 @@ func (r *screening) search(ctx context.Context, p *manifest.Person) travellerSea
 	// This goroutine is outside the middleware that catches the panics of requests.
 	err := r.handler.CatchPanic(out.call, func() (err error) {
 		out.lead, err = r.match(request.WithCall(ctx, out.call), p)
+		if err == nil {
+			out.lead.OpenReferrals = r.handler.findWaitingPassenger(ctx, out.lead, p)
+		}
 		return err
 	})
 	if err != nil {

@@ -237,6 +237,11 @@ func writeTraveller(w *cli.Printer, t *client.ManifestTraveller, partners []clie
 	for _, c := range t.Candidates {
 		w.WriteCandidate(c, partners)
 	}
+	for _, r := range t.OpenReferrals {
+		if r.SamePapers {
+			w.Rowf("  Already at the second line with these papers: ticket %s. Do not refer again.", r.Ticket)
+		}
+	}
 	if t.Truncated {
 		w.Rowf("  There are more candidates: raise --limit to see them.")
 	}
