@@ -1,7 +1,8 @@
 // Screening a carrier's manifest, and the administrators' navigation, list, dates and figures.
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { accessible, fits, shot, sizes } from './browser.js'
+import { accessible, fits, press, shot, sizes } from './browser.js'
+import { makeZone, scan } from './wedge.js'
 import { seated, wanted, world } from './world.js'
 
 const innocents = 230
@@ -33,7 +34,7 @@ test('an officer screens a bus, sees its alert first, prints it and refers it', 
   await page.getByRole('status').getByText('1 voyageur à orienter').waitFor()
   // The discreet check is among those without a lead.
   assert.deepEqual(await page.locator('main h2, main summary').allInnerTexts(), [
-    'À orienter en deuxième ligne (1)', 'Non vérifiés\u202f: à saisir au guichet (2)',
+    'À orienter (1)', 'Non vérifié (2)',
     `Sans piste (${innocents + 1})`, 'Comment les colonnes ont été lues',
   ])
   await page.getByText('Nº 234, ligne 235').waitFor()
@@ -52,7 +53,7 @@ test('an officer screens a bus, sees its alert first, prints it and refers it', 
   await page.setViewportSize(sizes.phone)
 
   await page.getByRole('button', { name: 'Autre manifeste' }).click()
-  await page.getByRole('dialog', { name: '1 piste attend encore un verdict' }).getByRole('button', { name: 'Revenir' }).click()
+  await page.getByRole('dialog', { name: '3 voyageurs du manifeste restent à traiter' }).getByRole('button', { name: 'Revenir' }).click()
   await page.getByRole('link', { name: 'Zerbinetta WXOHALT' }).click()
   await page.getByRole('heading', { name: wanted }).waitFor()
   await page.waitForFunction(() => document.querySelector('.frame img')?.naturalWidth > 0)
@@ -64,8 +65,9 @@ test('an officer screens a bus, sees its alert first, prints it and refers it', 
   await page.locator('.taken').waitFor()
   assert.match(JSON.stringify(await world.cluster.vigie('hit', 'list')), /"status":"possible"[^]*"status":"possible"/)
   await page.getByRole('link', { name: 'Retour au manifeste' }).click()
-  await page.getByText('Verdict enregistré').waitFor()
+  await page.locator('ul.waiting li', { hasText: /WXOHALT\s+№ \d{3}-\d{3}/ }).waitFor()
   await page.getByRole('button', { name: 'Autre manifeste' }).click()
+  await press(page.getByRole('dialog', { name: '2 voyageurs du manifeste' }), 'Continuer quand même')
 
   // An answer that breaks off after its first part must not read as a bus without a lead.
   await page.route('**/v1/match/manifest', async (route) => {
@@ -76,7 +78,7 @@ test('an officer screens a bus, sees its alert first, prints it and refers it', 
   await page.getByRole('status').getByText('Contrôle incomplet').waitFor()
   await page.getByRole('alert').getByText(/134/).waitFor()
   await page.getByRole('button', { name: 'Contrôler de nouveau' }).click()
-  await page.getByRole('status').getByText('1 voyageur à orienter').waitFor()
+  await page.getByRole('status').getByText('1 voyageur attend la deuxième ligne').waitFor()
   assert.deepEqual(wrong, [])
   await context.close()
 })
@@ -94,7 +96,7 @@ test('travellers to check at the desk and those not screened are counted, marked
     await route.fulfill({ response, body: `data: ${JSON.stringify(part)}\n\n` })
   })
   await open(page, 'Manifeste')
-  const rows = ['WXOHALT;Zerbinetta;12/08/1974;1', 'XOBUS;Awa;17/05/1984;2', 'XOTAG;Binta;03/02/1990;3', ';;14/03/1990;rang du fond']
+  const rows = ['KEITA-SPECIMEN;Aminata;02/03/1991;1', 'XOBUS;Awa;17/05/1984;2', 'XOTAG;Binta;03/02/1990;3', ';;14/03/1990;rang du fond']
   await screen(page, ['Nom;Prénom;Date de naissance;Siège', ...rows].join('\n'))
   await page.getByRole('button', { name: 'Imprimer' }).waitFor()
   assert.deepEqual(await page.getByRole('status').locator('.outcome p').allInnerTexts(), [
@@ -132,6 +134,65 @@ test('a traveller whose birth stood in an unread column is not screened, and the
   assert.deepEqual(wrong, [])
   await context.close()
   await world.cluster.vigie('entry', 'withdraw', id, '--reason', 'end of the test')
+})
+
+test('another tablet finds who waits, and takes neither a second row nor another document for that traveller', async () => {
+  const { id } = await world.cluster.entry({ names: [{ kind: 'primary', full: 'Issiaka JAXTRUPP' }], births: [{ date: '1972-06-09' }] })
+  const makeFile = (...numbers) => ['Nom;Prénom;Naissance;Passeport', ...numbers.map((n) => `JAXTRUPP;Issiaka;09/06/1972;${n}`)].join('\n')
+  const [first, second] = [await seated('manifest.awa'), await seated('manifest.omar')]
+  await open(first.page, 'Manifeste')
+  await screen(first.page, makeFile('A0123456'))
+  await first.page.getByRole('link', { name: 'Voir le premier' }).click()
+  await press(first.page, 'Envoyer en deuxième ligne')
+  await first.page.getByText('Données du voyageur jointes').waitFor()
+  const ticket = await first.page.locator('.sent b').innerText()
+
+  const { page } = second
+  await open(page, 'Manifeste')
+  await screen(page, makeFile('B7654321', 'A0123456', 'A0123456'))
+  await page.locator('ul.waiting li', { hasText: ticket }).getByText('Nº 2,').waitFor()
+  assert.equal(await page.locator('ul.refer li', { hasText: 'Un voyageur attend déjà' }).count(), 2)
+  await accessible(page, 'a manifest that is screened again')
+  await page.locator('ul.waiting').getByRole('link').click()
+  await press(page, 'C’est un autre voyageur')
+  await page.getByRole('button', { name: 'Non : envoyer en deuxième ligne' }).waitFor()
+  for (const { context, wrong } of [first, second]) {
+    assert.deepEqual(wrong, [])
+    await context.close()
+  }
+  await world.cluster.vigie('entry', 'withdraw', id, '--reason', 'end of the test')
+})
+
+test('a row fills the desk, is not settled by another person’s passport, and is not left without a question', async () => {
+  const { page, context, wrong } = await seated('manifest.khady')
+  const warnsOfReload = () => page.evaluate(() => !dispatchEvent(new Event('beforeunload', { cancelable: true })))
+  const scanPassport = (name) => scan(page, `${makeZone(name, 'U0194382').join('\n')}\n`)
+  await page.getByLabel('Nom et prénoms').fill('Xavier Quintrell')
+  await open(page, 'Manifeste')
+  await screen(page, 'Nom;Prénom;Date de naissance\nXOTAG;Binta;31/02/1990')
+  await page.getByRole('link', { name: 'Contrôler au guichet' }).click()
+  await press(page.getByRole('dialog', { name: 'n’a pas été cherchée' }), 'Continuer quand même')
+  await page.getByText('Nº 1 du manifeste').waitFor()
+  assert.equal(await page.getByLabel('Nom et prénoms').inputValue(), 'Binta XOTAG')
+  await scanPassport('XOTAG<<MOUSSA')
+  await page.getByRole('heading', { name: 'Aucune piste' }).waitFor()
+  assert.doesNotMatch(await page.locator('#searched').innerText(), /Binta/)
+  await press(page, 'Voyageur suivant')
+  assert.equal(await warnsOfReload(), true)
+  await press(page, 'Menu')
+  await press(page, 'Se déconnecter')
+  await press(page.getByRole('dialog').filter({ hasText: '1 voyageur du manifeste reste à traiter' }), 'Revenir')
+
+  await open(page, 'Manifeste')
+  await page.getByRole('link', { name: 'Contrôler au guichet' }).click()
+  await page.getByText('Nº 1 du manifeste').waitFor()
+  await scanPassport('XOTAG<<BINTA')
+  await press(page, 'Retour au manifeste')
+  await page.getByRole('status').getByText('Plus personne à traiter').waitFor()
+  assert.equal(await warnsOfReload(), false)
+  assert.doesNotMatch(await page.evaluate(() => JSON.stringify([localStorage, sessionStorage])), /XOTAG/i)
+  assert.deepEqual(wrong, [])
+  await context.close()
 })
 
 test('an administrator on a tablet sees every screen, photos and actions, day-first dates and exact counts', async () => {

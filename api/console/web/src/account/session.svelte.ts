@@ -70,6 +70,8 @@ class Session {
   readonly onwipe = new Set<() => void>()
   /** Reports whether signing out would leave a lead without a verdict. */
   hasUntreatedLead = () => false
+  /** Says what else is unfinished and would be lost with the page, such as passengers of a manifest. */
+  describeOpenWork = () => ''
   /** Counts the account's own referrals that wait for a decision. */
   countOpenReferrals = () => 0
   /** Whoever wants to sign out is being told what becomes of such leads and referrals, and of unsent writes. */
@@ -288,7 +290,8 @@ class Session {
    * the screen stays locked until then.
    */
   async leave(confirmed = false) {
-    this.asksToLeave = !confirmed && (this.hasUntreatedLead() || this.unsent > 0 || this.countOpenReferrals() > 0)
+    const hasOpenWork = this.hasUntreatedLead() || this.describeOpenWork() !== ''
+    this.asksToLeave = !confirmed && (hasOpenWork || this.unsent > 0 || this.countOpenReferrals() > 0)
     if (this.asksToLeave) return
     this.wipe()
     if (this.unsent) return this.lock('leaving')

@@ -18,12 +18,18 @@
   // With opens the camera starts by itself, for this traveller alone.
   // Without hasShutter the screen shows the shutter elsewhere.
   // With isDocked the view is small, and stays in sight above the fields.
-  type Props = { taken: (photo: Promise<Photo>) => Promise<void>; opens?: boolean; hasShutter?: boolean; isDocked?: boolean }
-  let { taken, opens = false, hasShutter = true, isDocked = false }: Props = $props()
+  // failure says why the last file is no photo. Whoever binds it can forget it with the traveller.
+  type Props = {
+    taken: (photo: Promise<Photo>) => Promise<void>
+    opens?: boolean
+    hasShutter?: boolean
+    isDocked?: boolean
+    failure?: unknown
+  }
+  let { taken, opens = false, hasShutter = true, isDocked = false, failure = $bindable() }: Props = $props()
   let video = $state<HTMLVideoElement>()
   let stream = $state.raw<MediaStream | null>(null)
-  let trouble = $state<'' | 'denied' | 'absent' | 'unreadable'>('')
-  let failure = $state.raw<unknown>()
+  let trouble = $state<'' | 'denied' | 'absent'>('')
   let ready = $state(false)
   let shot = $state(false)
   let isCapturing = $state(false)
@@ -73,6 +79,7 @@
   async function start() {
     stop()
     trouble = ''
+    failure = null
     const mine = ++tries // a camera takes a moment: it may be asked for once more, or turned, before it is here
     try {
       const got = await navigator.mediaDevices.getUserMedia({ video: { facingMode: { ideal: facing }, width: { ideal: 1280 }, height: { ideal: 960 } } })
@@ -103,8 +110,7 @@
     try {
       await taken(photo)
     } catch (e) {
-      failure = e
-      if (!isFrozen) trouble = 'unreadable'
+      if (!isFrozen) failure = e
     }
     shot = false
   }
@@ -179,9 +185,9 @@
       <input type="file" class="unseen" accept={photoTypes} onchange={pick} />{t('photo.upload')}
     </label>
   </div>
-  {#if trouble}
+  {#if trouble || failure}
     <p class="problem" role="alert">
-      <Icon /> {trouble === 'unreadable' ? explainUnreadable(failure) : t(`photo.${trouble}`)}
+      <Icon /> {trouble && !failure ? t(`photo.${trouble}`) : explainUnreadable(failure)}
     </p>
   {/if}
 {/if}

@@ -17,26 +17,26 @@
   const lacksDate = !traveller.knownBirth
 
   async function searchWith(photo: Promise<Photo>) {
-    await traveller.take(photo)
+    await traveller.camera.take(photo)
     // The officer may have gone back, or on to the next traveller, while the photo was made.
-    if (traveller.answering === 'photo' && traveller.photo) void desk.search()
+    if (traveller.interview.answering === 'photo' && traveller.camera.photo) void desk.search()
   }
 </script>
 
 <h1 id="form-title" tabindex="-1">{t(`ask.${question}`)}</h1>
 {#if question === 'photo'}
   <section aria-label={t('photo.title')}>
-    {#if traveller.photo}<Picture onface={() => desk.search()} />
+    {#if traveller.camera.photo}<Picture onface={() => desk.search()} />
     {:else}<Camera bind:this={desk.camera} taken={searchWith} opens hasShutter={false} />{/if}
   </section>
 {:else if question === 'parents'}
   <TextField field="father" />
   <TextField field="mother" />
   <p class="hint">{t('ask.parents.hint')}</p>
-  <FromDocument field="parents" bind:marked={traveller.fromDocument} />
+  <FromDocument field="parents" bind:marked={traveller.form.fromDocument} />
 {:else if question === 'birthplace'}
   <TextField field="place" />
-  <FromDocument field="birth_place" bind:marked={traveller.fromDocument} />
+  <FromDocument field="birth_place" bind:marked={traveller.form.fromDocument} />
   {#if lacksDate}<BirthFields hint={t('person.birth.hint')} required />{/if}
 {:else if question === 'birth'}
   <BirthFields hint={t('ask.birth.hint')} />

@@ -9,7 +9,7 @@
   let isTyping = $state(false)
   /** The last key moved the focus on, so a Tab out of habit must not move it again. */
   let hasAdvanced = false
-  const isWrong = $derived(!traveller.goodBirth && !isTyping)
+  const isWrong = $derived(!traveller.form.goodBirth && !isTyping)
 
   /** Spreads what was typed or pasted over the fields from this one on, and moves to the first that is not complete. */
   function advance(e: Event & { currentTarget: HTMLInputElement }, at: number) {
@@ -17,7 +17,7 @@
     if (!(e instanceof InputEvent) || !e.inputType.startsWith('insert')) return
     const { parts, complete } = splitTypedDate(e.currentTarget.value, at)
     e.currentTarget.value = parts[0]!
-    parts.forEach((part, i) => (traveller[fields[at + i]!] = part))
+    parts.forEach((part, i) => (traveller.form[fields[at + i]!] = part))
     if (!complete) return
     const following = document.getElementById(fields[at + complete] ?? next) as HTMLInputElement | null
     following?.focus()
@@ -36,9 +36,9 @@
   }
   function finish() {
     isTyping = false
-    const { day, month, year } = traveller
-    if (!year && isSpreadYear(day, month)) Object.assign(traveller, { day: '', month: '', year: day + month })
-    traveller.year = completeYear(traveller.year)
+    const { day, month, year } = traveller.form
+    if (!year && isSpreadYear(day, month)) Object.assign(traveller.form, { day: '', month: '', year: day + month })
+    traveller.form.year = completeYear(traveller.form.year)
   }
 </script>
 
@@ -47,7 +47,7 @@
 <fieldset class="birth">
   <legend>{t('person.birth')} <span class="hint">{hint}</span></legend>
   {#each fields as field, at (field)}
-    <input id={field} bind:value={traveller[field]} oninput={(e) => advance(e, at)} onblur={leave}
+    <input id={field} bind:value={traveller.form[field]} oninput={(e) => advance(e, at)} onblur={leave}
       aria-label={t(`person.${field}`)} placeholder={t(`person.${field}`)} inputmode="numeric" autocomplete="off"
       required={required && field === 'year'} aria-invalid={isWrong || undefined} aria-describedby={isWrong ? 'birth-more' : undefined} />
   {/each}

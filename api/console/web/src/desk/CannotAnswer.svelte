@@ -7,10 +7,11 @@
 
   let { lead, question }: { lead: Schemas['Lead']; question: Question } = $props()
   // Papers would give the date of birth, so one tap answers both requests.
-  const lacksPapers = $derived(question === 'birth' && listQuestions(lead).includes('document') && !traveller.zone && !traveller.number)
+  const hasPapers = $derived(traveller.form.zone || traveller.form.number)
+  const lacksPapers = $derived(question === 'birth' && listQuestions(lead).includes('document') && !hasPapers)
   const label = $derived.by(() => {
     if (lacksPapers) return t('ask.unable.papers')
-    if (question === 'name' && /^[^\d<]+$/.test(traveller.name)) return t('ask.unable.name')
+    if (question === 'name' && /^[^\d<]+$/.test(traveller.form.name)) return t('ask.unable.name')
     return t(question === 'photo' || question === 'document' ? `ask.unable.${question}` : 'ask.unable')
   })
 

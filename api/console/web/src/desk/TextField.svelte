@@ -9,6 +9,6 @@
 
 <div class="field">
   <label for={field}>{t(`person.${field}`)}</label>
-  <input id={field} bind:value={traveller[field]} maxlength={isNumber ? 120 : 200} autocomplete="off"
+  <input id={field} bind:value={traveller.form[field]} maxlength={isNumber ? 120 : 200} autocomplete="off"
     autocapitalize={isNumber ? 'characters' : 'words'} spellcheck="false" dir="auto" />
 </div>

@@ -1,22 +1,14 @@
 import { tick } from 'svelte'
-import { session } from '../account/session.svelte'
 import type { Photo } from '../camera/photo'
-import { readOutcome } from '../lead/outcome'
-import type { VerdictForm } from '../lead/verdict.svelte'
-import { t } from '../lib/words.svelte'
 import { countForeign } from '../reader/layout'
 import { continueLines, isOneLine, shareLine, splitLines } from '../reader/lines'
+import { cutZone, zoneLines } from './form.svelte'
 import { answerFields, type Question } from './question'
-import { traveller, zoneLines } from './traveller.svelte'
-
-/** Gives the reason that counts when none was typed. */
-export const usualReason = () => session.me?.usual_reason || [t('why.reason.default'), session.me?.post].filter(Boolean).join(', ')
+import { why } from './request.svelte'
+import { type Origin, traveller } from './traveller.svelte'
 
 /** What going on would lose: a chosen verdict, a lead without one, a document's alert, an open question, or unsearched entries. */
 export type Loss = 'verdict' | 'lead' | 'document' | 'unanswered' | 'unsearched'
-
-/** Whether the second line has decided meanwhile, so that a verdict that was only chosen is no loss. */
-const isDecided = (form: VerdictForm) => Boolean(form.answer && form.answer.status !== 'possible')
 
 /** The camera that faces the traveller. */
 type DeskCamera = Record<'isOpen' | 'isRunning' | 'canShoot', () => boolean> & { shoot: () => void; captureFace: () => Promise<Photo> }
@@ -35,25 +27,26 @@ class Desk {
   held = $state.raw<string[] | null>(null)
   /** Why the console itself did not send the search. */
   obstacle = $state<'' | 'empty' | 'garbled' | 'partial'>('')
-  /** What the officer is being asked to give up, and for which step. */
-  question = $state.raw<{ loss: Loss; step: 'next' | 'edit' } | null>(null)
+  /** What the officer is being asked to give up, for which step, and for which passenger of a manifest. */
+  question = $state.raw<{ loss: Loss; step: 'next' | 'edit'; origin?: Origin } | null>(null)
 
   /** What the result on the screen still needs from the officer. */
   get unfinished(): Loss | null {
-    if (traveller.state !== 'answered') return null
-    if (Object.values(traveller.verdicts).some((form) => form.verdict && !form.sending && !isDecided(form))) return 'verdict'
-    if (!traveller.lead || !traveller.undecided.length) return null
-    return readOutcome(traveller.lead) === 'document' ? 'document' : 'lead'
+    const { state, answer } = traveller
+    if (state !== 'answered' || !answer) return null
+    if (answer.stage === 'choosing') return 'verdict'
+    if (answer.stage !== 'open') return null
+    return answer.outcome === 'document' ? 'document' : 'lead'
   }
 
   /** Says what a scan of these lines would lose. */
   private findLoss(lines: string[]): Loss | null {
-    if (traveller.answering === 'document') return null
-    if (traveller.hasOpenQuestion) return this.unfinished ?? 'unanswered'
+    if (traveller.interview.answering === 'document') return null
+    if (traveller.answer?.hasOpenQuestion) return this.unfinished ?? 'unanswered'
     if (traveller.state === 'answered') return this.unfinished
     if (traveller.state === 'waiting' || traveller.amended) return 'unsearched'
     // A photo or typed data that came with another document may be another person's.
-    const before = zoneLines(traveller.zone)
+    const before = zoneLines(traveller.form.zone)
     return traveller.unsearched && before.length && !shareLine(before, lines) ? 'unsearched' : null
   }
 
@@ -61,30 +54,31 @@ class Desk {
   private async addFace(takesFace: boolean, earlyFace?: Promise<Photo>) {
     // The camera comes back once the last traveller's photo has gone.
     await tick()
-    if (!this.camera?.isOpen() || traveller.photo || traveller.coming || traveller.busy) return
-    traveller.expectsFace = true
-    if (!takesFace || !traveller.goodBirth || traveller.unanswerable.includes('photo')) return
+    const { form, camera, interview } = traveller
+    if (!this.camera?.isOpen() || camera.photo || camera.coming || traveller.busy) return
+    interview.expectsFace = true
+    if (!takesFace || !form.goodBirth || interview.unanswerable.includes('photo')) return
     this.isTakingFace = true
-    await traveller.takeFrame(earlyFace ?? this.camera.captureFace()).catch(() => {})
+    await camera.takeFrame(earlyFace ?? this.camera.captureFace()).catch(() => {})
     this.isTakingFace = false
   }
 
   /** Searches what the form holds, unless something is missing or wrong. takesFace tells that its traveller stands there now. */
   async search({ takesFace = false } = {}, earlyFace?: Promise<Photo>): Promise<void> {
+    const misplaced = cutZone(traveller.form, ['name', 'number', 'father', 'mother', 'place']) || cutZone(why, ['reason'])
     // A space may stand for the line break that a one-line field cannot hold.
-    const misplaced = traveller.cutMisplacedZone().toUpperCase().replace(/(?<=\S{28})\s+|\s+(?=\S{28})/g, '\n')
-    if (misplaced) return this.receiveScan(splitLines(misplaced), takesFace)
+    if (misplaced) return this.receiveScan(splitLines(misplaced.toUpperCase().replace(/(?<=\S{28})\s+|\s+(?=\S{28})/g, '\n')), takesFace)
     await this.addFace(takesFace, earlyFace)
     // Whoever is quicker than the tablet means the photo that was just taken.
-    await traveller.waitForPhotos()
+    await Promise.allSettled([traveller.camera.coming, traveller.camera.portraitComing, traveller.form.readingComing])
     this.obstacle = traveller.empty ? 'empty' : ''
     // What is wrong stands below the year, perhaps out of sight.
-    if (!traveller.goodBirth) document.getElementById('year')?.focus()
-    if (this.obstacle || !traveller.goodBirth || traveller.busy) return
-    await traveller.search(usualReason())
+    if (!traveller.form.goodBirth) document.getElementById('year')?.focus()
+    if (this.obstacle || !traveller.form.goodBirth || traveller.busy) return
+    await traveller.search()
     // A scan that came meanwhile has its turn, unless this traveller is not checked yet.
-    const isForSupervisor = traveller.lead && readOutcome(traveller.lead) === 'fetch_supervisor'
-    const isUnchecked = traveller.hasOpenQuestion || traveller.lead?.outcome === 'not_checked' || isForSupervisor
+    const { hasOpenQuestion, lead, outcome } = traveller.answer ?? {}
+    const isUnchecked = hasOpenQuestion || lead?.outcome === 'not_checked' || outcome === 'fetch_supervisor'
     if (this.held && !this.question && !isUnchecked) await this.receiveScan(this.held)
   }
 
@@ -110,7 +104,7 @@ class Desk {
     this.earlyFace = undefined
     await this.receiveScan(lines, true, face)
     const photo = await face?.catch(() => null)
-    if (photo && photo !== traveller.photo) URL.revokeObjectURL(photo.url)
+    if (photo && photo !== traveller.camera.photo) URL.revokeObjectURL(photo.url)
   }
 
   /**
@@ -118,16 +112,16 @@ class Desk {
    * very moment takes the camera's face along: after one that was held, somebody else may stand there.
    */
   async receiveScan(scanned: string[], justScanned = false, earlyFace?: Promise<Photo>) {
-    const lines = continueLines(zoneLines(traveller.zone), continueLines(this.held ?? [], scanned))
+    const lines = continueLines(zoneLines(traveller.form.zone), continueLines(this.held ?? [], scanned))
     this.reading = false
     this.held = this.open ? null : lines
     if (this.held) return
     const zone = lines.join('\n')
     // Some readers send a document twice.
-    if ((traveller.busy || this.isTakingFace) && zone === traveller.zone) return
+    if ((traveller.busy || this.isTakingFace) && zone === traveller.form.zone) return
     // Scanning the same document again answers no question, and costs no answer.
-    if (traveller.hasOpenQuestion && traveller.answering !== 'document' && zone === traveller.zone) {
-      if (traveller.state === 'form' && !traveller.answering) await this.search()
+    if (traveller.answer?.hasOpenQuestion && traveller.interview.answering !== 'document' && zone === traveller.form.zone) {
+      if (traveller.state === 'form' && !traveller.interview.answering) await this.search()
       return
     }
     // The answer that is on its way may be a lead, so the next document waits for it.
@@ -143,7 +137,7 @@ class Desk {
     if (!this.obstacle) await this.search({ takesFace: justScanned }, earlyFace)
     await tick()
     const field = document.getElementById('zone')
-    if (this.obstacle || traveller.problem?.problem.code.startsWith('mrz_')) field?.scrollIntoView()
+    if (this.obstacle || traveller.request?.problem?.problem.code.startsWith('mrz_')) field?.scrollIntoView()
     // The next line may still come, from the reader or from the officer.
     if (this.obstacle === 'partial') field?.focus({ preventScroll: true })
   }
@@ -161,8 +155,8 @@ class Desk {
   async decline(questions: Question[]) {
     if (traveller.busy) return
     // A poor photo or half of a document's lines would have the search refused.
-    if (traveller.answering === 'photo' || traveller.answering === 'document') traveller.cancelAnswer()
-    for (const question of questions) traveller.decline(question)
+    if (traveller.interview.answering === 'photo' || traveller.interview.answering === 'document') traveller.cancelAnswer()
+    for (const question of questions) traveller.interview.decline(question)
     await this.search()
   }
 
@@ -174,18 +168,30 @@ class Desk {
 
   /** Leaves the result for the next traveller or for the form, after a question if that would lose something. */
   requestStep(step: 'next' | 'edit') {
-    const loss = this.unfinished ?? (step === 'next' && traveller.hasOpenQuestion ? 'unanswered' : null)
+    const loss = this.unfinished ?? (step === 'next' && traveller.answer?.hasOpenQuestion ? 'unanswered' : null)
     if (loss) this.question = { loss, step }
     else void this.takeStep(step)
   }
 
-  /** Leaves the result without asking. The next traveller is the one whose scan is held, if there is one. */
-  async takeStep(step: 'next' | 'edit') {
+  /** Fills the form with a passenger of a manifest, after a question if that would lose something of the traveller before. */
+  receivePassenger(origin: Origin) {
+    if (traveller.origin === origin) return
+    // What the form has of another passenger stays in that passenger's row.
+    const isUnsearched = traveller.busy || traveller.amended || (traveller.unsearched && !traveller.origin)
+    const loss = this.unfinished ?? (traveller.answer?.hasOpenQuestion ? 'unanswered' : isUnsearched ? 'unsearched' : null)
+    if (loss) this.question = { loss, step: 'next', origin }
+    else void this.takeStep('next', origin)
+  }
+
+  /** Leaves the result without asking. The next traveller is the given passenger, or the one whose scan is held, if there is one. */
+  async takeStep(step: 'next' | 'edit', origin?: Origin) {
     this.question = null
     this.obstacle = ''
+    const isPassengerDone = step === 'next' && traveller.origin && traveller.answer && !origin
     if (step === 'edit') traveller.edit()
-    else traveller.clear()
+    else traveller.clear(origin)
     if (step === 'next' && this.held) return this.receiveScan(this.held)
+    if (isPassengerDone) location.hash = '#/manifest'
     await tick()
     scrollTo({ top: 0 })
     document.getElementById('form-title')?.focus({ preventScroll: true })
@@ -194,8 +200,8 @@ class Desk {
   /** Forgets everything, for the next person who signs in. */
   wipe() {
     this.held = this.question = null
-    this.obstacle = ''
-    traveller.wipe()
+    this.obstacle = why.purpose = why.reason = ''
+    traveller.clear()
   }
 }
 

@@ -9,9 +9,9 @@
   async function searchFace() {
     const portrait = fetchPortrait()
     try {
-      await traveller.take(portrait)
+      await traveller.camera.take(portrait)
       // Another example may have been chosen meanwhile.
-      if (traveller.photo === (await portrait)) search()
+      if (traveller.camera.photo === (await portrait)) search()
     } catch {
       hasFailed = true
     }
@@ -21,8 +21,8 @@
     hasFailed = false
     traveller.clear()
     if (!typed) return void searchFace()
-    Object.assign(traveller, typed)
-    for (const question of cannotAnswer) traveller.decline(question)
+    Object.assign(traveller.form, typed)
+    for (const question of cannotAnswer) traveller.interview.decline(question)
     search()
   }
 </script>

@@ -1,12 +1,12 @@
 // One traveller for each outcome of a search in the list of `vigie demo` (cmd/internal/cli/demo/cast.go).
 import { shrink } from '../camera/photo'
+import type { Form } from '../desk/form.svelte'
 import type { Question } from '../desk/question'
-import type { traveller } from '../desk/traveller.svelte'
 import { answer, api } from '../lib/api'
 
 export type Example = {
   id: 'none' | 'face' | 'name' | 'passport' | 'partner' | 'stolen' | 'question' | 'unsettled' | 'paperless'
-  typed?: Partial<Pick<typeof traveller, 'name' | 'day' | 'month' | 'year' | 'zone' | 'number' | 'issuer'>>
+  typed?: Partial<Pick<Form, 'name' | 'day' | 'month' | 'year' | 'zone' | 'number' | 'issuer'>>
   cannotAnswer?: Question[]
 }
 

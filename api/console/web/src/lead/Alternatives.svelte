@@ -7,12 +7,12 @@
   import { t } from '../lib/words.svelte'
 
   // What the officer can do when the first question gets no answer. A question that got none before can still be answered.
-  let { lead }: { lead: Schemas['Lead'] } = $props()
-  const questions = $derived(listQuestions(lead, traveller.failedPhotos))
+  let { lead, failedPhotos }: { lead: Schemas['Lead']; failedPhotos: number } = $props()
+  const questions = $derived(listQuestions(lead, failedPhotos))
   const first = $derived(questions[0])
-  const photoFailed = $derived(chooseRequest(lead, traveller.failedPhotos) === 'photo.failed')
-  const others = $derived(new Set([...questions.slice(photoFailed ? 0 : 1), ...traveller.unanswerable]))
-  const cameBack = $derived((first === 'parents' || first === 'birthplace') && traveller.readAnswer(first))
+  const photoFailed = $derived(chooseRequest(lead, failedPhotos) === 'photo.failed')
+  const others = $derived(new Set([...questions.slice(photoFailed ? 0 : 1), ...traveller.interview.unanswerable]))
+  const cameBack = $derived((first === 'parents' || first === 'birthplace') && traveller.interview.readAnswer(first))
 </script>
 
 {#if !desk.unfinished}

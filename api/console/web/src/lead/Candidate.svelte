@@ -75,7 +75,9 @@
     <p>{facts.filter(Boolean).join(' · ')}</p>
     {#if !hasBanner || c.threshold === 'below' || verdict?.status === 'not_same_person'}<Warnings {warrants} part="dangers" />{/if}
   </header>
-  {#if hasPhotos}<Photos {faces} {probe} receipt={session.may('photos.read') ? undefined : (receipt ?? traveller.lead?.receipt)} />{/if}
+  {#if hasPhotos}
+    <Photos {faces} {probe} receipt={session.may('photos.read') ? undefined : (receipt ?? traveller.answer?.lead.receipt)} />
+  {/if}
   <div>
     {#if hasTable}
       {#await import('./details/DeskComparison.svelte')}

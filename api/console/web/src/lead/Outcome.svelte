@@ -1,27 +1,18 @@
 <script lang="ts">
-  import { ArrowRight, Camera, Check, CircleEllipsis, CircleQuestionMark, FileX, type IconNode, TriangleAlert, Users } from 'lucide'
+  import { ArrowRight, Camera, CircleEllipsis, CircleQuestionMark, FileX, type IconNode, TriangleAlert, Users } from 'lucide'
   import { onMount, type Snippet } from 'svelte'
   import { session } from '../account/session.svelte'
   import { chooseRequest } from '../desk/question'
-  import type { Schemas } from '../lib/api'
   import { advice, t, word } from '../lib/words.svelte'
   import Banner from '../ui/Banner.svelte'
-  import Icon from '../ui/Icon.svelte'
   import type { Tone } from '../ui/tone'
-  import { findPhotoCue, groupByPerson, listPassing, readOutcome } from './outcome'
+  import type { Check } from './check.svelte'
+  import { findPhotoCue, groupByPerson, listPassing } from './outcome'
 
   // The outcome and what to do about it. Each has its own words, icon and colour.
-  type Props = {
-    lead: Schemas['Lead']
-    failedPhotos?: number
-    isFaceUnchecked?: boolean
-    needsRetake?: boolean
-    ticket?: string
-    /** The dangers. */
-    children?: Snippet
-  }
-  let { lead, failedPhotos = 0, isFaceUnchecked = false, needsRetake = false, ticket, children }: Props = $props()
-  const outcome = $derived(readOutcome(lead, isFaceUnchecked))
+  let { check, children }: { check: Check; children?: Snippet } = $props()
+  const { remaining: lead, outcome, ticket, failedPhotos, needsRetake } = $derived(check)
+  const isSent = $derived(ticket && !check.undecided.length)
   const looks: Record<typeof outcome, [IconNode, Tone]> = {
     none: [ArrowRight, 'plain'],
     need_more: [CircleQuestionMark, 'calm'],
@@ -34,12 +25,14 @@
     document: [FileX, 'danger'],
   }
   const heading = $derived.by(() => {
+    if (isSent) return t('lead.title.sent')
     if (outcome === 'need_more') return t('lead.title.more')
     const n = groupByPerson(listPassing(lead)).length
     return outcome === 'none' || outcome === 'refer' ? t('lead.title', { n }) : t(`lead.title.${outcome}`)
   })
   const instruction = $derived.by(() => {
     if (lead.outcome === 'refer' && session.may('verdicts.decide')) return t('lead.do.yourself')
+    if (isSent && outcome !== 'document') return t('lead.do.sent')
     const request = outcome === 'need_more' && chooseRequest(lead, failedPhotos)
     if (needsRetake || request === 'photo.again') {
       const cue = findPhotoCue(lead)
@@ -59,7 +52,7 @@
 
 <Banner kind={outcome} icon={looks[outcome][0]} tone={looks[outcome][1]}>
   <h1 id="lead-title" tabindex="-1" aria-describedby="searched instruction" bind:this={title}>{heading}</h1>
-  {#if ticket}<p class="sent" role="status"><Icon of={Check} /> {t('lead.sent')} <b>№ {ticket}</b></p>{/if}
+  {#if ticket}<p class="sent" role="status"><b>№ {ticket}</b></p>{/if}
   <p id="instruction">{instruction}</p>
   {#if outcome === 'need_more'}<p class="aside">{t('ask.routine')}</p>{/if}
   {#if outcome === 'unsettled' || outcome === 'not_checked'}<p class="aside">{t(`lead.why.${outcome}`)}</p>{/if}

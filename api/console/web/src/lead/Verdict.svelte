@@ -6,6 +6,7 @@
   import { advice, t } from '../lib/words.svelte'
   import { wordInstruction, wordOutlook } from '../referral/instruction'
   import { isDue } from '../referral/referral'
+  import { referrals } from '../referral/referrals.svelte'
   import { findOverride } from '../referral/standing'
   import Ticks from '../ui/Ticks.svelte'
   import { toComparison } from '../shell/route.svelte'
@@ -33,7 +34,8 @@
   const answer = $derived(form.answer)
   const settled = $derived(answer && !['confirm', 'compare_again'].includes(answer.instruction?.order ?? ''))
   // The buttons come back by themselves when the second line has confirmed and needs a second person.
-  const offering = $derived(!concealed && (answer ? !settled && !form.isOutdated : !(form.taken || form.joined)))
+  const hasDisputed = $derived(form.taken && answer?.instruction?.has_dissent)
+  const offering = $derived(!concealed && (answer ? !settled && !form.isOutdated && !hasDisputed : !(form.taken || form.joined)))
   const question = $derived(form.verdict === 'confirmed' && form.question)
   const saveLabel = $derived(question && !form.note.trim() ? 'verdict.unexplained' : 'verdict.give')
   let section: HTMLElement
@@ -53,7 +55,7 @@
     await form.give()
     await tick()
     // An order heads the screen with its notice, and must stay in view.
-    if (form.taken) result?.focus({ preventScroll: Boolean(answer) })
+    if (form.taken) result?.focus({ preventScroll: Boolean(answer || referrals.displayed) })
   }
 
   let read = 0
@@ -94,7 +96,7 @@
       </p>
       {#if taken.stop?.at_post}<p class="action">№ {taken.stop.ticket}</p>{/if}
       {#if taken.kept && !session.me?.stamp.connected}<p class="mark">{t('verdict.kept')}</p>{/if}
-      <p class="action">{advice(taken.instruction?.advice ?? taken.advice)}</p>
+      {#if taken.id !== referrals.displayed}<p class="action">{advice((form.record ?? taken).instruction?.advice ?? taken.advice)}</p>{/if}
       {#if taken.attach_token}
         <p class="hint" role="status">
           {#if form.attachment}{t(`attachment.${form.attachment}`)}{/if}

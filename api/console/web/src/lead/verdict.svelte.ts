@@ -94,7 +94,8 @@ export class VerdictForm {
     if (!record) return undefined
     if (findOverride(record)) return record
     if (record.status === 'possible' && this.isOutdated) return record.receipt ? record : undefined
-    if (record.status === 'possible') return record.awaits && (said ? said === 'possible' : record.receipt) ? record : undefined
+    const concernsOfficer = said === 'possible' || record.receipt || record.instruction?.has_dissent
+    if (record.status === 'possible') return record.awaits && concernsOfficer ? record : undefined
     return isDismissal(said) && readStage(record) === said ? undefined : record
   }
 
@@ -107,8 +108,9 @@ export class VerdictForm {
   get status(): Verdict | undefined {
     if (this.answer) return this.answer.status
     // An edge post without its copies calls every verdict that it keeps possible. A dismissal is still acted on at once.
-    if (this.last?.kept && this.last.instruction?.state === 'dismissed' && this.said) return this.said
-    return this.last?.status ?? (this.joined || this.sharedId ? 'possible' : undefined)
+    const latest = this.record ?? this.last
+    if (this.last?.kept && latest?.instruction?.state === 'dismissed' && this.said) return this.said
+    return latest?.status ?? (this.joined || this.sharedId ? 'possible' : undefined)
   }
 
   /** Follows the record of an earlier search, or none. */
@@ -136,7 +138,7 @@ export class VerdictForm {
     this.outdated = referrals.items
     const { record, status } = this
     if (!record || !status) return
-    if (!this.answer) acknowledge({ ...record, status })
+    if (!this.answer || record.instruction?.has_dissent) acknowledge({ ...record, status })
     referrals.start()
   }
 

@@ -1,68 +1,43 @@
 <script lang="ts">
   import Cards from '../lead/Cards.svelte'
+  import CheckBanner from '../lead/CheckBanner.svelte'
   import Dangers from '../lead/Dangers.svelte'
   import Findings from '../lead/Findings.svelte'
-  import Outcome from '../lead/Outcome.svelte'
-  import Decision from '../referral/Decision.svelte'
-  import { chooseAnswer } from '../referral/referral'
+  import Namesakes from '../lead/Namesakes.svelte'
+  import NextStep from '../lead/NextStep.svelte'
+  import { isConcealed } from '../lead/outcome'
   import { Banner, to } from '../shell/kit'
-  import { addRootClass } from '../ui/rootclass'
+  import type { Passenger } from './passenger.svelte'
   import Remarks from './Remarks.svelte'
-  import Requests from './Requests.svelte'
   import { screening } from './screening.svelte'
-  import { asLead, describePerson, type Traveller } from './travellers'
   import { t } from './words'
 
-  // One traveller's lead, shown as at the desk.
-  let { traveller }: { traveller: Traveller } = $props()
-  const forms = $derived(screening.getForms(traveller))
-  const unsaid = $derived(traveller.outcome === 'refer' ? screening.listOpenForms(traveller) : [])
-  const sending = $derived(unsaid.some((form) => form.sending))
-  const following = $derived(screening.undecided.find((other) => other !== traveller))
-  const answer = $derived(chooseAnswer(asLead(traveller), forms))
-  $effect(() => (unsaid.length ? addRootClass('asks-verdict') : undefined))
-
-  /** Passes every candidate and reported document that has no verdict to the second line. */
-  function refer() {
-    for (const form of unsaid.filter((form) => !form.sending)) {
-      form.choose('possible')
-      void form.give()
-    }
-  }
+  // One passenger's lead, shown as at the desk.
+  let { passenger }: { passenger: Passenger } = $props()
+  const { check, toDesk } = $derived(passenger)
+  const { lead, verdicts: forms } = $derived(check)
+  const candidates = $derived(lead.candidates.filter((c) => !isConcealed(c)))
+  const following = $derived(screening.open[0])
+  const proceed = $derived(passenger.isOpen ? toDesk : following && { ...following.toWork, label: t('lead.next') })
 </script>
-
-{#snippet dangers()}<Dangers candidates={traveller.candidates} {forms} />{/snippet}
 
 <section class="lead" aria-labelledby="lead-title">
   <div class="searched">
-    <p id="searched">
-      <strong><bdi>{traveller.person.name || t('lead.nameless')}</bdi></strong>
-      <span>{describePerson(traveller.person)}</span>
-    </p>
+    <p id="searched"><strong><bdi>{passenger.name}</bdi></strong> <span>{passenger.papers}</span></p>
+    {#if check.undecided.length}<a class="button quiet" href={toDesk.href} onclick={toDesk.onclick}>{t('manifest.desk.short')}</a>{/if}
   </div>
-  {#if traveller.outcome === 'not_screened'}
+  {#if passenger.state === 'not_screened' && !passenger.atDesk}
     <Banner tone="warn" kind="not_screened">
-      <h1 id="lead-title" tabindex="-1" {@attach (title) => title.focus()}>{t('manifest.tag.not_screened')}</h1>
+      <h1 id="lead-title" tabindex="-1" {@attach (title) => title.focus()}>{t('manifest.state.not_screened')}</h1>
       <p>{t('manifest.do.not_screened')}</p>
-      {@render dangers()}
+      <Dangers {candidates} {forms} />
     </Banner>
-    <Requests {traveller} />
-  {:else if answer}
-    <Decision {answer} lead={asLead(traveller)} children={dangers} />
   {:else}
-    <Outcome lead={asLead(traveller)} children={dangers} />
+    <CheckBanner {check} />
   {/if}
-  <Remarks {traveller} />
-  <Cards candidates={traveller.candidates} {forms} truncated={traveller.truncated} receipt={traveller.receipt} />
-  <Findings documents={traveller.documents} {forms} />
-  <div class="go">
-    <div class="row steps-on">
-      <a class="button" href={to('manifest')}>{t('manifest.back')}</a>
-      {#if unsaid.length}
-        <button type="button" class="main" aria-disabled={sending} onclick={refer}>{t(sending ? 'verdict.sending' : 'lead.send')}</button>
-      {:else if following}
-        <a class="button" href={to('manifest', String(following.position))}>{t('manifest.following')}</a>
-      {/if}
-    </div>
-  </div>
+  <Remarks {passenger} />
+  <Cards {candidates} {forms} truncated={lead.truncated} receipt={lead.receipt} />
+  <Findings documents={lead.documents} {forms} />
+  <Namesakes forms={lead.candidates.filter(isConcealed).flatMap((c) => forms[c.entry_id] ?? [])} />
+  <NextStep {check} leave={{ label: t('manifest.back'), href: to('manifest') }} {proceed} />
 </section>

@@ -1,13 +1,16 @@
 <script lang="ts">
-  import { advice, Line, word } from '../shell/kit'
-  import type { Traveller } from './travellers'
+  import { advice, colon, Line, word } from '../shell/kit'
+  import type { Passenger } from './passenger.svelte'
+  import { t } from './words'
 
-  // What could not be read of a traveller, and what the node noticed about their document.
-  let { traveller }: { traveller: Traveller } = $props()
-  const remarks = $derived([
-    ...traveller.warnings.map((warning) => advice(warning.advice)),
-    ...(traveller.cues ?? []).map((cue) => word('cue', cue.code, cue.reason)),
-  ])
+  // What to ask a passenger at the desk, what could not be read of the row, and what the node noticed about the document.
+  let { passenger }: { passenger: Passenger } = $props()
+  const { ask_for: questions = [], cues = [] } = $derived(passenger.check.lead)
+  const [request, ...alternatives] = $derived(passenger.isOpen ? questions.map((ask) => advice(ask.advice)) : [])
+  const warnings = $derived(passenger.atDesk ? [] : passenger.row.warnings)
+  const remarks = $derived([...warnings.map((warning) => advice(warning.advice)), ...cues.map((cue) => word('cue', cue.code, cue.reason))])
 </script>
 
+{#if request}<p>{t('manifest.ask')}{colon()}<strong>{request}</strong></p>{/if}
+{#if alternatives.length}<p class="hint">{t('ask.instead')} {alternatives.join(' ')}</p>{/if}
 {#each remarks as remark, i (i)}<Line tone="warn">{remark}</Line>{/each}

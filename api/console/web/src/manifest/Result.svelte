@@ -1,43 +1,35 @@
 <script lang="ts">
-  import { ArrowRight, CircleQuestionMark, type IconNode, TriangleAlert } from 'lucide'
-  import { advice, age, Banner, begin, colon, country, Icon, moment, type Schemas, session, word } from '../shell/kit'
-  import type { Tone } from '../ui/tone'
+  import { advice, age, Banner, begin, colon, country, Icon, moment, Problem, session, word } from '../shell/kit'
+  import { looks } from './looks'
+  import { openStates, type State, states } from './passenger.svelte'
   import Row from './Row.svelte'
   import { screening } from './screening.svelte'
-  import { findGroup, type Group, groups } from './travellers'
   import { t } from './words'
 
-  let { result }: { result: Schemas['ManifestResult'] } = $props()
-  const listGroup = (group: Group) => result.travellers.filter((traveller) => findGroup(traveller) === group)
+  let { result }: { result: NonNullable<typeof screening.result> } = $props()
+  const listGroup = (state: State) => screening.passengers.filter((passenger) => passenger.state === state)
   const rest = $derived(listGroup('none'))
+  const next = $derived((listGroup('ordered')[0] ?? screening.open[0])?.toWork)
   /** Thousands of travellers without a lead are only drawn, and printed, for somebody who asks. */
   let showsRest = $state(false)
 
-  type Summed = Exclude<Group, 'warned'>
-  const looks: Record<Summed, [IconNode, Tone]> = {
-    refer: [TriangleAlert, 'danger'],
-    not_screened: [TriangleAlert, 'warn'],
-    need_more: [CircleQuestionMark, 'calm'],
-    none: [ArrowRight, 'plain'],
-  }
   /** The lines that say what to do, the most urgent first. "No lead" stands alone, and only when everybody was screened. */
-  const summary = $derived.by((): { group: Summed; text: string }[] => {
-    const lines = (['refer', 'not_screened', 'need_more'] as const).flatMap((group) => {
+  const summary = $derived.by((): { group: keyof typeof looks; text: string }[] => {
+    const lines = (['ordered', ...openStates, 'waiting'] as const).flatMap((group) => {
       const n = listGroup(group).length
       return n ? [{ group, text: t(`manifest.summary.${group}`, { n }) }] : []
     })
     if (screening.running) return lines
     if (screening.missing) return [...lines, { group: 'not_screened', text: t('manifest.summary.partial') }]
-    return lines.length ? lines : [{ group: 'none', text: t('manifest.summary.none') }]
+    const group = listGroup('done').length ? 'done' : 'none'
+    return lines.length ? lines : [{ group, text: t(`manifest.summary.${group}`) }]
   })
   const subject = $derived([screening.file?.name, ...(result.transport ?? []), t('manifest.travellers', { n: result.persons })])
 
-  /** What the officer chose to do, while they are asked whether alerts without a verdict may be lost. */
-  let pending = $state.raw<(() => void) | null>(null)
-  function leave(step: () => void, asked = false) {
-    pending = screening.undecided.length && !asked ? step : null
-    if (pending) return
-    step()
+  /** The officer is being asked whether the passengers who are still open may be lost. */
+  let asksToLeave = $state(false)
+  function leave() {
+    screening.clear()
     begin()
   }
 </script>
@@ -46,8 +38,8 @@
 {#if screening.running}
   <div class="progress">
     <label>
-      {t('manifest.progress', { done: result.travellers.length, all: result.persons })}
-      <progress max={result.persons} value={result.travellers.length}></progress>
+      {t('manifest.progress', { done: screening.progress, all: result.persons })}
+      <progress max={result.persons} value={screening.progress}></progress>
     </label>
     <button type="button" onclick={() => screening.stop()}>{t('manifest.stop')}</button>
   </div>
@@ -62,6 +54,10 @@
 </div>
 {#if screening.missing && !screening.running}
   <p class="problem" role="alert"><Icon /> {t('manifest.missing', { n: screening.missing })}</p>
+{:else if screening.obstacle}
+  <p class="problem" role="alert"><Icon /> {t(`manifest.${screening.obstacle}`)}</p>
+{:else}
+  <Problem of={screening.problem} />
 {/if}
 {#if result.stamp.paused?.length}
   <p class="problem"><Icon /> {t('status.paused', { countries: result.stamp.paused.map(country).join(', ') })}</p>
@@ -71,17 +67,17 @@
 {/if}
 {#each result.warnings as warning, i (i)}<p class="problem"><Icon /> {advice(warning.advice)}</p>{/each}
 
-{#each groups.filter((group) => group !== 'none') as group (group)}
-  {const travellers = $derived(listGroup(group))}
-  {#if travellers.length}
-    <h2>{t(`manifest.group.${group}`)} ({travellers.length})</h2>
-    <ul class="cards travellers {group}">{#each travellers as traveller (traveller.position)}<Row {traveller} />{/each}</ul>
+{#each states.filter((state) => state !== 'none') as state (state)}
+  {const passengers = $derived(listGroup(state))}
+  {#if passengers.length}
+    <h2>{t(`manifest.state.${state}`)} ({passengers.length})</h2>
+    <ul class="cards travellers {state}">{#each passengers as passenger (passenger)}<Row {passenger} />{/each}</ul>
   {/if}
 {/each}
 {#if rest.length}
   <details bind:open={showsRest}>
-    <summary>{t('manifest.group.none')} ({rest.length})</summary>
-    {#if showsRest}<ul class="cards travellers">{#each rest as traveller (traveller.position)}<Row {traveller} />{/each}</ul>{/if}
+    <summary>{t('manifest.state.none')} ({rest.length})</summary>
+    {#if showsRest}<ul class="cards travellers">{#each rest as passenger (passenger)}<Row {passenger} />{/each}</ul>{/if}
   </details>
 {/if}
 {#if result.columns}
@@ -100,17 +96,18 @@
 {#if !screening.running}
   <div class="actions">
     <button type="button" onclick={() => print()}>{t('manifest.print')}</button>
-    {#if screening.missing}<button type="button" onclick={() => leave(() => screening.start())}>{t('manifest.again')}</button>{/if}
-    <button type="button" onclick={() => leave(() => screening.clear())}>{t('manifest.another')}</button>
+    <button type="button" class={{ main: !next && screening.missing }} onclick={() => screening.start()}>{t('manifest.again')}</button>
+    <button type="button" class={{ main: !next && !screening.missing }}
+      onclick={() => (screening.open.length || screening.missing ? (asksToLeave = true) : leave())}>{t('manifest.another')}</button>
   </div>
+  {#if next}<div class="go"><a class="button main" href={next.href} onclick={next.onclick}>{t('manifest.first')}</a></div>{/if}
 {/if}
 
-{#if pending}
-  {const step = $derived(pending)}
-  <dialog class="question" aria-labelledby="manifest-loss" onclose={() => (pending = null)} {@attach (element) => element.showModal()}>
-    <h2 id="manifest-loss">{t('manifest.loss', { n: screening.undecided.length })}</h2>
-    <p>{t('manifest.loss.more')} {t('loss.skipped')}</p>
+{#if asksToLeave}
+  <dialog class="question" aria-labelledby="manifest-loss" onclose={() => (asksToLeave = false)} {@attach (element) => element.showModal()}>
+    <h2 id="manifest-loss">{t('manifest.loss', { n: screening.open.length + screening.missing })}</h2>
+    <p>{t('manifest.loss.more')} {listGroup('refer').length ? t('loss.skipped') : ''}</p>
     <form method="dialog"><button class="main">{t('loss.back')}</button></form>
-    <button type="button" onclick={() => leave(step, true)}>{t('loss.next')}</button>
+    <button type="button" onclick={leave}>{t('loss.next')}</button>
   </dialog>
 {/if}

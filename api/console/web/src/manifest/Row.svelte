@@ -1,77 +1,64 @@
 <script lang="ts">
   import Action from '../lead/Action.svelte'
   import Evidence from '../lead/Evidence.svelte'
-  import { groupByPerson } from '../lead/outcome'
+  import { groupByPerson, isConcealed } from '../lead/outcome'
   import Warnings from '../lead/Warnings.svelte'
   import Instruction from '../referral/Instruction.svelte'
   import { findOverride } from '../referral/standing'
-  import { advice, colon, Tag, to, word } from '../shell/kit'
+  import { advice, colon, Tag, word } from '../shell/kit'
   import Absent from '../stop/Absent.svelte'
+  import { looks } from './looks'
+  import type { Passenger } from './passenger.svelte'
   import Remarks from './Remarks.svelte'
-  import Requests from './Requests.svelte'
-  import { screening } from './screening.svelte'
-  import { describePerson, hasPage, type Traveller } from './travellers'
   import { t } from './words'
 
-  // One traveller in the result. A printed row says enough to find the traveller and to know what to do.
-  let { traveller }: { traveller: Traveller } = $props()
-  const name = $derived(traveller.person.name || t('lead.nameless'))
-  const needsVerdict = $derived(traveller.outcome === 'refer' && Object.keys(screening.getForms(traveller)).length > 0)
-  const decided = $derived(!screening.listOpenForms(traveller).length)
-  const forms = $derived(screening.getForms(traveller))
-  /** A referral of the passenger, while nobody has confirmed any of his leads. */
-  const waiting = $derived.by(() => {
-    const referred = Object.values(forms).filter((form) => form.said)
-    const isSeen = referred.some((form) => form.status === 'confirmed' || form.record?.awaits)
-    return isSeen ? undefined : referred.find((form) => form.status === 'possible' && !form.refersOnly)
+  // One passenger in the result. A printed row says enough to find the traveller and to know what to do.
+  let { passenger }: { passenger: Passenger } = $props()
+  const { row, name, state, ticket, address, toDesk } = $derived(passenger)
+  const { remaining: lead, verdicts, forms, order, earlier, undecided, outcome } = $derived(passenger.check)
+  const persons = $derived(lead.outcome === 'refer' ? groupByPerson(lead.candidates.filter((c) => !isConcealed(c))) : [])
+  /** This officer's referral of the passenger, while nobody has seen the traveller or confirmed any lead. */
+  const expected = $derived.by(() => {
+    const isSeen = passenger.atDesk || forms.some((form) => form.status === 'confirmed' || form.record?.awaits)
+    return isSeen ? undefined : forms.find((form) => form.said && form.status === 'possible' && !form.refersOnly)
   })
-  /** What the node says of a lead that was closed here without a conclusion. */
-  const closed = $derived(Object.values(forms).find((form) => form.said === 'inconclusive' && !form.answer)?.record?.instruction)
 </script>
-
-{#snippet decision(id: string)}
-  {const answer = $derived(forms[id]?.answer)}
-  {#if answer}
-    <div class="order-box" data-order={findOverride(answer)}><Instruction record={answer} name="" /></div>
-  {/if}
-{/snippet}
 
 <li class="card">
   <p class="who">
-    {#if hasPage(traveller)}<a href={to('manifest', String(traveller.position))}><bdi>{name}</bdi></a>
-    {:else}<strong><bdi>{name}</bdi></strong>{/if}
-    {#if needsVerdict}<Tag tone={decided ? 'good' : 'danger'}>{t(decided ? 'manifest.handled' : 'manifest.todo')}</Tag>{/if}
-    {#if traveller.outcome === 'need_more' || traveller.outcome === 'not_screened'}
-      <Tag tone={traveller.outcome === 'need_more' ? 'calm' : 'warn'}>{t(`manifest.tag.${traveller.outcome}`)}</Tag>
-    {/if}
+    {#if address}<a href={address}><bdi>{name}</bdi></a>{:else}<strong><bdi>{name}</bdi></strong>{/if}
+    {#if ticket}<b class="ticket">№ {ticket}</b>{/if}
+    {#if state !== 'warned' && state !== 'none'}<Tag tone={looks[state][1]}>{t(`manifest.state.${state}`)}</Tag>{/if}
   </p>
   <p class="hint">
     {[
-      t('manifest.place', { position: traveller.position, line: traveller.line }),
-      traveller.sheet,
-      traveller.person.role === 'crew' && t('manifest.crew'),
-      describePerson(traveller.person),
+      t('manifest.place', { position: row.position, line: row.line }),
+      row.sheet,
+      row.person.role === 'crew' && t('manifest.crew'),
+      passenger.papers,
     ].filter(Boolean).join(' · ')}
   </p>
-  {#if traveller.outcome === 'refer'}
-    {#each groupByPerson(traveller.candidates) as person (person[0].entry_id)}
-      {const [candidate] = $derived(person)}
-      {const warrants = $derived(person.map((one) => ({ candidate: one, record: forms[one.entry_id]?.record })))}
-      <p>{t('manifest.lead')}{colon()}<bdi>{candidate.names[0]?.full ?? word('category', candidate.category)}</bdi></p>
-      <Evidence persons={[candidate.person]} part="doubts" />
-      {#each warrants as warrant (warrant.candidate.entry_id)}
-        {@render decision(warrant.candidate.entry_id)}
-        <Action {...warrant} />
-      {/each}
-      <Warnings {warrants} />
-    {/each}
+  {#if order}
+    <div class="order-box" data-order={findOverride(order) ?? (order.stop?.held ? 'act' : undefined)}>
+      <Instruction record={order} name="" ticket={false} />
+    </div>
+  {:else if state === 'done'}
+    <p>{t('manifest.desk.short')}{colon()}{outcome === 'none' ? t('lead.title', { n: 0 }) : word('lead.title', outcome)}</p>
   {/if}
-  {#each traveller.documents ?? [] as found, i (i)}
-    <p class="action">{found.number}{colon()}{forms[found.report_id]?.answer ? '' : advice(found.notice)}</p>
-    {@render decision(found.report_id)}
+  {#if earlier.length}<p><strong>{t('again.question')}</strong></p>{/if}
+  {#each persons as person (person[0].entry_id)}
+    {const [candidate] = $derived(person)}
+    {const warrants = $derived(person.map((one) => ({ candidate: one, record: verdicts[one.entry_id]?.record })))}
+    <p>{t('manifest.lead')}{colon()}<bdi>{candidate.names[0]?.full ?? word('category', candidate.category)}</bdi></p>
+    <Evidence persons={[candidate.person]} part="doubts" />
+    {#each warrants as warrant (warrant.candidate.entry_id)}<Action {...warrant} />{/each}
+    <Warnings {warrants} />
   {/each}
-  {#if waiting}<Absent form={waiting} />{:else if closed}<p role="status">{advice(closed.advice)}</p>{/if}
-  <Requests {traveller} />
-  {#if traveller.outcome === 'none' && traveller.cleared}<p>{advice(traveller.cleared.advice)}</p>{/if}
-  <Remarks {traveller} />
+  {#each lead.documents ?? [] as found, i (i)}
+    <p class="action">{found.number}{verdicts[found.report_id]?.answer ? '' : colon() + advice(found.notice)}</p>
+  {/each}
+  {#if lead.outcome === 'none' && lead.cleared}<p>{advice(lead.cleared.advice)}</p>{/if}
+  <Remarks {passenger} />
+  {#if expected}<Absent form={expected} />{/if}
+  {#if passenger.isOpen && !undecided.length}<a class="button" href={toDesk.href} onclick={toDesk.onclick}>{toDesk.label}</a>{/if}
 </li>

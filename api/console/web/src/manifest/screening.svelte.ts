@@ -1,8 +1,9 @@
-import type { VerdictForm } from '../lead/verdict.svelte'
-import { leaveForms } from '../referral/referral'
+import { base64 } from '../camera/photo'
+import { traveller } from '../desk/traveller.svelte'
+import { nameStop } from '../lead/check.svelte'
 import { Refused, type Schemas, session, Unreachable } from '../shell/kit'
-import { encodeFile, streamParts } from './stream'
-import { createForms, type Traveller } from './travellers'
+import { openStates, Passenger } from './passenger.svelte'
+import { streamParts } from './stream'
 import { t } from './words'
 
 /** The size of the largest file that the node reads. */
@@ -10,6 +11,23 @@ const maxBytes = 8 << 20
 
 /** Gives the reason that counts when none was typed. */
 export const usualReason = () => [t('manifest.reason.usual'), session.me?.post].filter(Boolean).join(', ')
+
+/**
+ * Gives the passenger of a row that was just screened. What was done about the row on this tablet stays, unless there is a new lead.
+ * Otherwise the row follows the ticket that the node knows for its papers, unless another row has that ticket.
+ */
+function renewPassenger(fresh: Passenger, all: Passenger[]): Passenger {
+  const before = all[fresh.row.position - 1]
+  if (before && (before.isTreated || before === traveller.origin) && fresh.isCoveredBy(before.check)) {
+    fresh.screened.leave(before.check)
+    return before
+  }
+  before?.screened.leave(fresh.screened)
+  const isFree = (ticket?: string) => all.every((other) => other === before || other.ticket !== ticket)
+  const own = fresh.screened.earlier.filter((referral) => referral.same_papers && isFree(referral.ticket)).at(-1)
+  if (own) fresh.screened.joinStop(nameStop(own))
+  return fresh
+}
 
 /** The manifest that is being screened, and its result. It outlives the lock screen and is never stored. */
 class Screening {
@@ -20,45 +38,38 @@ class Screening {
   /** Why the console did not send the file. */
   obstacle = $state<'' | 'nofile' | 'large' | 'unread'>('')
   problem = $state.raw<unknown>(null)
-  /** The answer, with the travellers that have come so far. */
-  result = $state.raw<Schemas['ManifestResult'] | null>(null)
+  /** The last part of the answer, for what it says of the whole file. */
+  result = $state.raw<Omit<Schemas['ManifestResult'], 'travellers'> | null>(null)
+  /** Those who have a result so far, in the order of the file. */
+  passengers = $state.raw<Passenger[]>([])
+  /** How many of them the screening that runs has reached. */
+  progress = $state(0)
   /** When the screening began, in Unix milliseconds. */
   startedAt = $state(0)
-  /** The verdict forms of each traveller who has a receipt, by position. */
-  private forms: Record<number, Record<string, VerdictForm>> = {}
   private call: AbortController | null = null
 
   /** How many travellers of the file have no result. */
   get missing() {
-    return this.result ? this.result.persons - this.result.travellers.length : 0
+    return this.result ? this.result.persons - this.passengers.length : 0
   }
 
-  /** The travellers who are to be referred and still lack a verdict. */
-  get undecided() {
-    return this.result?.travellers.filter((traveller) => traveller.outcome === 'refer' && this.listOpenForms(traveller).length) ?? []
+  /** The passengers who need something from the officer, the most urgent first. */
+  get open() {
+    return openStates.flatMap((state) => this.passengers.filter((passenger) => passenger.state === state))
   }
 
-  getForms(traveller: Traveller): Record<string, VerdictForm> {
-    return (session.may('verdicts.give') && this.forms[traveller.position]) || {}
-  }
-
-  /** Gives a traveller's verdict forms on which nothing is saved yet. */
-  listOpenForms(traveller: Traveller) {
-    return Object.values(this.getForms(traveller)).filter((form) => !form.said)
-  }
-
-  /** Sends the file and collects the result. Travellers that have come stay on the screen when the answer breaks off. */
+  /** Sends the file and collects the result. Passengers that have come stay on the screen when the answer breaks off. */
   async start() {
     const { file } = this
     if (this.running) return
     this.obstacle = !file ? 'nofile' : file.size > maxBytes ? 'large' : ''
     if (!file || this.obstacle) return
-    this.forgetResult()
+    this.problem = null
+    this.progress = 0
     const call = (this.call = new AbortController())
     this.running = true
-    this.startedAt = Date.now()
     try {
-      const content = await encodeFile(file).catch(() => '')
+      const content = await base64({ bytes: file }).catch(() => '')
       if (content) await this.collect(content, call.signal)
       else this.obstacle = 'unread'
     } catch (e) {
@@ -74,10 +85,14 @@ class Screening {
     const request = { file, purpose: 'border_check', reason, limit: 10, date_order: this.dateOrder || undefined } as const
     for await (const part of streamParts(request, signal)) {
       if (signal.aborted) return
-      for (const traveller of part.travellers) if (traveller.receipt) this.forms[traveller.position] = createForms(traveller, reason)
-      this.result = { ...part, travellers: [...(this.result?.travellers ?? []), ...part.travellers] }
+      if (!this.progress) this.startedAt = Date.now()
+      const passengers = [...this.passengers]
+      for (const row of part.travellers) passengers[row.position - 1] = renewPassenger(new Passenger(row, reason), passengers)
+      this.passengers = passengers
+      this.progress += part.travellers.length
+      this.result = part
     }
-    if (!this.result) throw new Unreachable()
+    if (!this.result || this.progress < this.result.persons) throw new Unreachable()
   }
 
   /** Stops the searches, and keeps the travellers that have come. */
@@ -87,16 +102,13 @@ class Screening {
     this.running = false
   }
 
-  private forgetResult() {
-    this.stop()
-    this.result = this.problem = null
-    leaveForms(Object.values(this.forms).flatMap((forms) => Object.values(forms)))
-    this.forms = {}
-  }
-
   /** Forgets the file and its travellers. */
   clear() {
-    this.forgetResult()
+    this.stop()
+    for (const passenger of this.passengers) passenger.screened.leave()
+    this.passengers = []
+    traveller.origin = undefined
+    this.result = this.problem = null
     this.file = null
     this.reason = this.dateOrder = this.obstacle = ''
   }
@@ -104,3 +116,4 @@ class Screening {
 
 export const screening = new Screening()
 session.onwipe.add(() => screening.clear())
+session.describeOpenWork = () => (screening.open.length ? t('manifest.loss', { n: screening.open.length }) : '')

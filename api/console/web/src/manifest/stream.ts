@@ -1,15 +1,5 @@
 import { answer, api, parseAnswer, type Schemas, Unreachable } from '../lib/api'
 
-/** Encodes a file for a JSON request. It rejects when the file can't be read. */
-export function encodeFile(file: File): Promise<string> {
-  return new Promise((resolve, reject) => {
-    const reader = new FileReader()
-    reader.onload = () => resolve(String(reader.result).replace(/^.*,/, ''))
-    reader.onerror = () => reject(reader.error)
-    reader.readAsDataURL(file)
-  })
-}
-
 /** Sends a manifest and yields the parts of the answer as they come. It throws Refused or Unreachable. */
 export async function* streamParts(request: Schemas['ManifestRequest'], signal: AbortSignal): AsyncGenerator<Schemas['ManifestResult']> {
   const body = await answer(api.POST('/v1/match/manifest', { body: { ...request, stream: true }, parseAs: 'stream', signal }))

@@ -12,7 +12,7 @@
 
   /** Opens the traveller's form. The last traveller's "no lead" must not pass for this person's, but an open lead is never dropped. */
   function checkUser() {
-    if (traveller.lead?.outcome === 'none' && !session.hasUntreatedLead()) traveller.clear()
+    if (traveller.answer?.lead.outcome === 'none' && !session.hasUntreatedLead()) traveller.clear()
     location.hash = to('search')
   }
 </script>

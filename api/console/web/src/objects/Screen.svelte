@@ -1,7 +1,6 @@
 <script lang="ts">
   import { ArrowRight } from 'lucide'
-  import { usualReason } from '../desk/desk.svelte'
-  import { traveller, usualPurpose } from '../desk/traveller.svelte'
+  import { readWhy } from '../desk/request.svelte'
   import Why from '../desk/Why.svelte'
   import { answer, api, Banner, Problem, Refused, type Schemas, word } from '../shell/kit'
   import Finding from './Finding.svelte'
@@ -15,8 +14,7 @@
 
   function submit(e: SubmitEvent) {
     e.preventDefault()
-    const why = { purpose: traveller.purpose || usualPurpose(), reason: traveller.reason.trim() || usualReason() }
-    search = answer(api.POST('/v1/match', { body: { ...why, objects: [{ kind, value }] } }))
+    search = answer(api.POST('/v1/match', { body: { ...readWhy(), objects: [{ kind, value }] } }))
   }
   const refusesValue = (e: unknown) => e instanceof Refused && e.problem.errors?.some((f) => f.pointer?.startsWith('/objects/'))
 </script>
@@ -34,7 +32,7 @@
         dir="auto" />
       {#if kind === 'boat'}<p class="hint">{t('objects.boat.hint')}</p>{/if}
     </div>
-    <Why usual={usualReason()} />
+    <Why />
     <button class={{ main: !search }}>{t('form.search')}</button>
   </form>
   <div aria-live="polite">

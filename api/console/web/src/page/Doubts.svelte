@@ -12,8 +12,8 @@
 
   function settle(doubt: Schemas['MrzDoubt'], character: string) {
     traveller.changed()
-    traveller.reading = settleDoubt(reading, doubt, character)
-    traveller.zone = traveller.reading.zone
+    traveller.form.reading = settleDoubt(reading, doubt, character)
+    traveller.form.zone = traveller.form.reading.zone
   }
 </script>
 

@@ -14,8 +14,8 @@
   let section: HTMLElement
   let trouble = $state<Parameters<typeof t>[0] | ''>('')
   let refused = $state.raw<Refused | null>(null)
-  const reading = $derived(traveller.currentReading)
-  const busy = $derived(traveller.busy || Boolean(traveller.readingComing))
+  const reading = $derived(traveller.form.currentReading)
+  const busy = $derived(traveller.busy || Boolean(traveller.form.readingComing))
 
   async function read(coming: Promise<DocumentReading>) {
     trouble = ''
@@ -53,7 +53,7 @@
 
   // What went wrong with one traveller's document is not shown to the next.
   $effect(() => {
-    if (traveller.state !== 'answered') return
+    void [traveller.form, traveller.answer]
     trouble = ''
     refused = null
   })
@@ -68,17 +68,17 @@
       <label class="button"><input type="file" class="unseen" multiple disabled={busy} onchange={pickFiles} />{t('page.file')}</label>
     </div>
   {/if}
-  {#if traveller.readingComing}<p role="status">{t('page.reading')}</p>{/if}
+  {#if traveller.form.readingComing}<p role="status">{t('page.reading')}</p>{/if}
   {#if trouble}<p class="problem" role="alert"><Icon /> {t(trouble)}</p>{/if}
   <Problem of={refused} />
   {#if reading}
     {#if reading.doubts.length}<Doubts {reading} />{/if}
     {#if reading.chip}<p class="problem"><Icon /> {advice(reading.chip.notice)}</p>{/if}
-    {#if !traveller.portrait}
+    {#if !traveller.camera.portrait}
       <p class="hint">{t('page.portrait.none')}</p>
-    {:else if traveller.portrait === reading.portrait}
+    {:else if traveller.camera.portrait === reading.portrait}
       <div class="portrait">
-        <img src={traveller.portrait.url} alt={t('page.portrait')} />
+        <img src={traveller.camera.portrait.url} alt={t('page.portrait')} />
         <span class="hint" aria-hidden="true">{t('page.portrait')}</span>
       </div>
     {/if}

@@ -3,12 +3,12 @@
   import { t } from '../lib/words.svelte'
   import { acknowledge, isUnacknowledged } from './acknowledged.svelte'
   import { referrals } from './referrals.svelte'
-  import { listSameStop, type Standing } from './standing'
+  import { isRequest, listSameStop, type Standing } from './standing'
 
   // Puts away the news of a traveller. A request to confirm is not news: it stays until it is answered.
   let { record }: { record: Standing } = $props()
   const others = $derived(listSameStop(record, referrals.items).filter((r) => r.id !== record.id))
-  const news = $derived(record.receipt ? [] : [record, ...others].filter((r) => !r.receipt && isUnacknowledged(r)))
+  const news = $derived(isRequest(record) ? [] : [record, ...others].filter((r) => !isRequest(r) && isUnacknowledged(r)))
 </script>
 
 {#if session.me?.role === 'officer' && news.length}

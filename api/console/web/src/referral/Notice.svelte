@@ -21,13 +21,14 @@
   const waiting = $derived(referrals.unseen.filter((r) => r.id !== referrals.displayed))
   const record = $derived(waiting[0])
   const news = $derived(record && record.id + readStage(record))
-  const isAtDesk = $derived(Object.values(traveller.verdicts).some((form) => form.record?.id === record?.id))
+  const isAtDesk = $derived(traveller.answer?.forms.some((form) => form.record?.id === record?.id))
   const request = $derived(record && referrals.findRequest(record))
   const isOnShift = $derived(!locked && route.screen?.at === 'shift')
   // The shift's list has every notice, and no other traveller's face belongs above the page of one.
   const isShown = $derived(record && !(isOnShift && !route.id))
   // Above another traveller's check, an order is one line that says whom it is about. It is acknowledged only once it is unfolded.
-  const isBusy = $derived(route.screen?.at === 'search' ? traveller.state === 'answered' || !!traveller.answering : !!route.id)
+  const isDeskBusy = $derived(traveller.state === 'answered' || traveller.interview.answering)
+  const isBusy = $derived(route.screen?.at === 'search' ? isDeskBusy : route.id)
   let unfolded = $state('')
   const isUnfolded = $derived(unfolded === news)
   let height = $state(0)
@@ -64,7 +65,7 @@
           <div role="alert">
             <button type="button" class="gist" aria-expanded={isUnfolded} onclick={() => (unfolded = isUnfolded ? '' : news!)}>
               <Icon of={looks[stage]?.[0]} />
-              <span><Who {record} isBrief />{colon()}{wordInstruction(record).heading}</span>
+              <span><small>{from}</small> <Who {record} isBrief />{colon()}{wordInstruction(record).heading}</span>
               {#if waiting.length > 1}<b class="count">{waiting.length}</b>{/if}
               <Icon of={isUnfolded ? ChevronUp : ChevronDown} />
             </button>

@@ -1,6 +1,6 @@
 import { session } from '../account/session.svelte'
 import { readFacts } from './facts'
-import { findOverride, isDismissal, readStage, type Standing } from './standing'
+import { findOverride, isDismissal, isRequest, readStage, type Standing } from './standing'
 
 // The device remembers what each officer has acknowledged, so that a reload neither loses a notice nor repeats one.
 // It stores pairs of checksums: one of the account and the record, and one of what was shown.
@@ -46,7 +46,7 @@ export function isUnacknowledged(record: Standing): boolean {
   const known = pairs.find(([other]) => other === key)
   if (record.conflict) return known?.[1] !== shown
   // A colleague's record that the officer has not taken over is news only while it asks something of the whole post.
-  if (record.colleague && !known) return Boolean(findOverride(record) || record.receipt)
+  if (record.colleague && !known) return Boolean(findOverride(record) || isRequest(record))
   if (readStage(record) === 'closed' && !(known && record.measure === 'released')) return false
   // A dismissal of which this device never knew may be the officer's own, given on another device.
   return known ? known[1] !== shown : !isDismissal(readStage(record))

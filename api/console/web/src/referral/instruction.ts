@@ -15,7 +15,7 @@ export function wordInstruction(record: Standing, stage = readStage(record)): { 
   if (instruction && findOverride(record)) {
     return { heading: advice(instruction.title), text }
   }
-  if (stage === 'awaits') return { heading: t('decision.awaits'), text: '' }
+  if (stage === 'awaits' || stage === 'disputed') return { heading: t(`decision.${stage}`), text: '' }
   const last = record.view?.custody?.filter((step) => !step.in_error).at(-1)
   if (stage === 'closed' && measure) return { heading: nameMeasure(measure, last?.follow_up.escaped), text }
   const heading = nameVerdict(status, !!record.document)

@@ -9,6 +9,7 @@ export const looks: Partial<Record<Stage, [IconNode, Tone]>> = {
   confirm: [Users, 'calm'],
   compare_again: [Users, 'calm'],
   awaits: [Users, 'calm'],
+  disputed: [Users, 'warn'],
   confirmed: [TriangleAlert, 'danger'],
   not_same_person: [EqualNot, 'good'],
   inconclusive: [CircleQuestionMark, 'calm'],

@@ -3,9 +3,8 @@ import type { Photo } from '../camera/photo'
 import { groupByPerson, isConcealed, listPassing, listReports, listUnsettled } from '../lead/outcome'
 import { VerdictForm } from '../lead/verdict.svelte'
 import { api, come, type Schemas } from '../lib/api'
-import { referrals } from './referrals.svelte'
 import { holdLead } from './skipped'
-import { isDismissal, readStage, type Standing } from './standing'
+import { isDismissal } from './standing'
 import { dropUnsent, keepUnsent } from './unsent'
 
 /** What a lead was searched with. It is held apart from the form, which may show the next traveller when a referral leaves. */
@@ -32,10 +31,11 @@ function closeForm(form: VerdictForm) {
   else due.get(form)?.skip()
 }
 
-/** Goes on past some forms. The supervisor is told of those that called for a referral and got no verdict. */
-export function leaveForms(forms: VerdictForm[]) {
+/** Goes on past some forms. The supervisor is told of those that were due and got no verdict, except for the ids in takenOver. */
+export function leaveForms(forms: VerdictForm[], takenOver: string[]) {
   for (const form of forms) {
     const leave = () => {
+      if (takenOver.includes(form.subject!.entry_id)) due.get(form)?.release()
       closeForm(form)
       due.delete(form)
     }
@@ -48,22 +48,6 @@ export function leaveForms(forms: VerdictForm[]) {
 session.hasUntreatedLead = () => [...due.keys()].some((form) => !form.treated && !form.sending)
 // A verdict that is still on its way may end with the page. If it does arrive, the report changes nothing.
 addEventListener('pagehide', () => due.forEach((_, form) => closeForm(form)))
-
-/** Gives the answer that says what to do with a traveller. Nobody is told to go on while anything about the traveller is open. */
-export function chooseAnswer(lead: Schemas['Lead'], verdicts: Record<string, VerdictForm>): Standing | undefined {
-  const forms = Object.values(verdicts)
-  const answers = forms.flatMap((form) => form.answer ?? [])
-  const stops = forms.flatMap((form) => form.record?.stop ?? [])
-  const stop = stops.find((one) => one.at_post) ?? stops[0]
-  const leadingForm = stop && forms.find((form) => form.record?.id === stop.record_id)
-  const elsewhere = referrals.items?.find((r) => r.id === stop?.record_id && readStage(r) !== 'possible')
-  const keeping = answers.find((a) => a.status === 'confirmed' || a.status === 'possible')
-  const chosen = stop ? (leadingForm ? leadingForm.answer : elsewhere) : (keeping ?? answers[0])
-  if (!chosen) return answers.find((a) => a.receipt)
-  const isOpen = (id: string) => (verdicts[id]?.status ?? 'possible') === 'possible' && !stop?.leads.some((one) => one.entry_id === id)
-  const treated = Object.keys(verdicts).filter((id) => verdicts[id]?.treated)
-  return isDismissal(chosen.status) && [...listReferable(lead), ...treated].some(isOpen) ? undefined : chosen
-}
 
 /** Makes the form for an entry or a report. One that has joined an earlier record gives its verdict with that record's receipt. */
 export function createVerdict(id: string, onDocument: boolean, receipt: string, ontaken?: VerdictForm['ontaken']): VerdictForm {

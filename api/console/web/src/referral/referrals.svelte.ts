@@ -2,7 +2,7 @@ import { session } from '../account/session.svelte'
 import { answer, api, Refused, type Schemas, withTimeout } from '../lib/api'
 import { acknowledge, isUnacknowledged } from './acknowledged.svelte'
 import { readFacts } from './facts'
-import { listLeading, listSameStop, readStage, stages, type Standing } from './standing'
+import { isRequest, listLeading, listSameStop, readStage, stages, type Standing } from './standing'
 
 /** How long the node holds an answer back, in seconds, and how long the console waits for it, in milliseconds. */
 const wait = 25
@@ -43,7 +43,7 @@ class Referrals {
 
   /** Returns the record of a traveller on which this officer is asked to confirm, if there is one. */
   findRequest(record: Standing) {
-    return [record, ...listSameStop(record, this.items)].find((r) => r.receipt)
+    return [record, ...listSameStop(record, this.items)].find(isRequest)
   }
 
   /** Goes on after the link is back. A request from before may never be answered. */

@@ -7,7 +7,9 @@ export type Standing = Omit<Schemas['Referral'], 'searched_at' | 'changed_at' | 
 const overridingOrders = ['release', 'call_owner', 'confirm', 'compare_again', 'check_validity', 'other_lead', 'hand_over'] as const
 
 /** What a record means for the officer, the most urgent first. `awaits` asks for this officer's confirmation. */
-export const stages = [...overridingOrders, 'confirmed', 'awaits', 'not_same_person', 'inconclusive', 'closed', 'possible'] as const
+export const stages = [
+  ...overridingOrders, 'confirmed', 'awaits', 'disputed', 'not_same_person', 'inconclusive', 'closed', 'possible',
+] as const
 export type Stage = (typeof stages)[number]
 
 /** Reports whether a sighting needs a second confirmation, because its entry has come to ask for more. */
@@ -17,12 +19,16 @@ export const isRaised = (record?: Standing | null) => record?.instruction?.order
 export const findOverride = (record?: Standing | null) =>
   overridingOrders.find((order) => order === record?.instruction?.order && (order !== 'confirm' || isRaised(record)))
 
+/** Reports whether the officer is asked to compare. Once a confirmation is disputed, only the second line's word counts. */
+export const isRequest = (record: Standing) => Boolean(record.receipt) && !record.instruction?.has_dissent
+
 /** Gives a record's stage. */
 export function readStage(record: Standing): Stage {
   const order = findOverride(record)
   if (order) return order
   const state = record.instruction?.state
   if (state === 'closed' || state === 'handed_over') return 'closed'
+  if (record.instruction?.has_dissent) return 'disputed'
   return record.status === 'possible' && record.receipt ? 'awaits' : record.status
 }
 

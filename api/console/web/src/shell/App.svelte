@@ -32,7 +32,7 @@
   }
   // What was typed, the leads and the unsent verdicts are in memory alone, whichever screen is open.
   function leaving(e: BeforeUnloadEvent) {
-    if (!session.unsent && traveller.empty && !session.hasUntreatedLead()) return
+    if (!session.unsent && traveller.empty && !session.hasUntreatedLead() && !session.describeOpenWork()) return
     e.preventDefault()
     e.returnValue = true // Chrome before version 119 asks only then.
   }

@@ -17,7 +17,7 @@
   let opener: HTMLElement
   let height = $state(0)
   const me = $derived(session.me!)
-  const isSpecimen = $derived(me.country === 'UTO' || traveller.lead?.candidates.some((c) => c.specimen))
+  const isSpecimen = $derived(me.country === 'UTO' || traveller.answer?.lead.candidates.some((c) => c.specimen))
   $effect(() => document.documentElement.style.setProperty('--header-height', `${height}px`))
 
   function closeByKey(e: KeyboardEvent) {

@@ -10,6 +10,7 @@
   {@attach (element) => element.showModal()}>
   <h2 id="leave-title">{t(skips ? 'loss.lead' : 'leave.title')}</h2>
   {#if skips}<p>{t('loss.skipped')}</p>{/if}
+  {#if session.describeOpenWork()}<p>{session.describeOpenWork()}.</p>{/if}
   {#if open}<p>{t('leave.open', { n: open })}</p>{/if}
   {#if session.unsent}<p>{t('status.unsent', { n: session.unsent })}. {t('leave.unsent')}</p>{/if}
   <button type="button" class="main" onclick={() => (session.asksToLeave = false)}>{t('loss.back')}</button>

@@ -9,7 +9,7 @@
 
   const stamp = $derived(session.me!.stamp)
   const latePartners = $derived(stamp.partners?.filter((p) => p.late || p.quarantine) ?? [])
-  const paused = $derived((traveller.lead?.stamp ?? stamp).paused)
+  const paused = $derived((traveller.answer?.lead.stamp ?? stamp).paused)
   const warnings = $derived([
     // An outage makes every list late, and is said once.
     latePartners.length && session.reachable && stamp.connected && wordAges(latePartners),

@@ -1,6 +1,7 @@
 // A tab that stays open across an upgrade lacks the new version's screens and warnings, so it reloads as soon as that loses nothing.
 import { session } from '../account/session.svelte'
 import { desk } from '../desk/desk.svelte'
+import { why } from '../desk/request.svelte'
 import { traveller } from '../desk/traveller.svelte'
 import { route } from './route.svelte'
 
@@ -30,14 +31,14 @@ function isBetweenTravellers(): boolean {
 
 /** Reloads, and keeps the purpose and the reason that go from one traveller to the next. */
 export function reloadConsole(): void {
-  sessionStorage.setItem('upgrade', JSON.stringify([newScript, session.me?.id, traveller.purpose, traveller.reason]))
+  sessionStorage.setItem('upgrade', JSON.stringify([newScript, session.me?.id, why.purpose, why.reason]))
   location.reload()
 }
 
 export function watchVersion(): void {
   const [triedScript, account, purpose, reason] = JSON.parse(sessionStorage.getItem('upgrade') ?? '[]') as string[]
   sessionStorage.removeItem('upgrade')
-  if (account && account === session.me?.id) Object.assign(traveller, { purpose, reason })
+  if (account && account === session.me?.id) Object.assign(why, { purpose, reason })
   session.onwipe.add(() => (hasOtherWork = false))
   addEventListener('input', () => (hasOtherWork ||= session.phase === 'in' && !isAtBorder()), true)
   for (const kind of ['pointerdown', 'keydown']) addEventListener(kind, () => (touchedAt = Date.now()), true)

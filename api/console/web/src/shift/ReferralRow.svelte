@@ -29,6 +29,7 @@
   {#if referrals.current || r.stop?.held || r.instruction?.has_dissent || (isNew && !request)}<EntryNow record={r} />{/if}
   <div class="actions">
     {#if request}<a class="button main" href={to('shift', request.id)}>{t('notice.compare')}</a>
+    {:else if r.receipt}<a class="button quiet" href={to('shift', r.id)}>{t('verdict.again')}</a>
     {:else if r.instruction?.measures?.length || r.instruction?.can_print}
       <a class={['button', { main: r.stop?.at_post }]} href={to('shift', r.id)}>{t('shift.measure')}</a>
     {:else if r.instruction?.takes_escape || r.view?.custody}<a class="button quiet" href={to('shift', r.id)}>{t('shift.measure')}</a>

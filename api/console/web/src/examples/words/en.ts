@@ -10,4 +10,5 @@ export default {
   'examples.paperless': 'No papers',
   'examples.help': 'The identities are made up. “Face alone” searches the listed photo itself.',
   'examples.failed': 'This example’s photo is not available. Choose a photo below.',
+  'example.go': 'Try an example',
 }

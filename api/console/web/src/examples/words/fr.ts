@@ -10,4 +10,5 @@ export default {
   'examples.paperless': 'Sans papiers',
   'examples.help': 'Les identités sont fictives. « Visage seul » cherche la photo inscrite elle-même.',
   'examples.failed': 'La photo de cet exemple est indisponible. Choisissez une photo ci-dessous.',
+  'example.go': 'Essayer un exemple',
 }

@@ -10,4 +10,5 @@ export default {
   'examples.paperless': 'Sem papéis',
   'examples.help': 'As identidades são fictícias. «Só o rosto» pesquisa a própria foto da lista.',
   'examples.failed': 'A foto deste exemplo não está disponível. Escolha uma foto abaixo.',
+  'example.go': 'Experimentar um exemplo',
 }

@@ -22,7 +22,7 @@
   {/each}
   <div>
     <dt>{t('lead.took')}</dt>
-    <dd>{t(node ? 'lead.took.parts' : 'lead.took.all', { all: seconds(traveller.took), node: seconds(node) })}</dd>
+    <dd>{t(node ? 'lead.took.parts' : 'lead.took.all', { all: seconds(traveller.request?.took ?? 0), node: seconds(node) })}</dd>
   </div>
 </dl>
 {#if lead.decision}

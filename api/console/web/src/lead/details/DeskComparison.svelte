@@ -11,15 +11,15 @@
   const agreements: Record<string, ComparedRow['agreement']> = { for: 'same', against: 'different', undecided: 'undecided' }
   const kinds: Kind[] = ['face', 'name', 'birth', 'birth_place', 'document', 'nationality', 'sex', 'parents']
   const keep = (values: (string | undefined)[]) => [...new Set(values)].filter((value): value is string => !!value?.trim())
-  const zone = $derived(traveller.lead?.mrz)
+  const zone = $derived(traveller.answer?.lead.mrz)
   const shown: Partial<Record<Kind, (string | undefined)[]>> = $derived({
-    name: [[zone?.surname, zone?.given].join(' '), traveller.name],
-    birth: [date(traveller.birth || (zone?.birth?.date ?? ''))],
-    birth_place: [traveller.place],
-    document: [zone?.number, traveller.number],
-    nationality: [country(traveller.nationality.toUpperCase() || (zone?.nationality ?? ''))],
-    sex: [word('papers.sex', traveller.sex || (zone?.sex ?? ''))],
-    parents: [traveller.father, traveller.mother],
+    name: [[zone?.surname, zone?.given].join(' '), traveller.form.name],
+    birth: [date(traveller.form.birth || (zone?.birth?.date ?? ''))],
+    birth_place: [traveller.form.place],
+    document: [zone?.number, traveller.form.number],
+    nationality: [country(traveller.form.nationality.toUpperCase() || (zone?.nationality ?? ''))],
+    sex: [word('papers.sex', traveller.form.sex || (zone?.sex ?? ''))],
+    parents: [traveller.form.father, traveller.form.mother],
   })
   const listed: Partial<Record<Kind, (string | undefined)[]>> = $derived({
     name: warrants.map((one) => one.names[0]?.full),

@@ -15,4 +15,11 @@ export default {
   'page.files': 'Open one picture, or the files DG1 and DG2 of one chip.',
   'page.chip.damaged': 'A chip file is damaged: read the chip again, or scan the page.',
   'page.unreachable': 'The server does not answer: try again, or type the lines.',
+  'zone.good': 'All check digits are right.',
+  'zone.bad': 'To read again on the document',
+  'zone.other': 'Other possible readings. Take one only if the document shows it.',
+  'zone.repair': 'line {line}, character {place}: {to} instead of {from}',
+  'zone.take': 'Take this reading',
+  'zone.anyway': 'The document does show these lines: search like this',
+  'zone.expiry': 'Expires',
 }

@@ -15,4 +15,11 @@ export default {
   'page.files': 'Ouvrez une seule image, ou les fichiers DG1 et DG2 d’une seule puce.',
   'page.chip.damaged': 'Fichier de la puce abîmé : relisez la puce, ou scannez la page.',
   'page.unreachable': 'Le serveur ne répond pas : réessayez, ou saisissez les lignes.',
+  'zone.good': 'Tous les chiffres de contrôle sont justes.',
+  'zone.bad': 'À relire sur le document',
+  'zone.other': 'Autres lectures possibles. N’en prenez une que si le document la montre.',
+  'zone.repair': 'ligne {line}, caractère {place} : {to} au lieu de {from}',
+  'zone.take': 'Prendre cette lecture',
+  'zone.anyway': 'Le document montre bien ces lignes : chercher ainsi',
+  'zone.expiry': 'Expire',
 }

@@ -15,4 +15,11 @@ export default {
   'page.files': 'Abra uma só imagem, ou os ficheiros DG1 e DG2 de um só chip.',
   'page.chip.damaged': 'Ficheiro do chip danificado: leia o chip de novo, ou digitalize a página.',
   'page.unreachable': 'O servidor não responde: tente de novo, ou escreva as linhas.',
+  'zone.good': 'Todos os dígitos de controlo estão certos.',
+  'zone.bad': 'A reler no documento',
+  'zone.other': 'Outras leituras possíveis. Só aceite uma que o documento mostre.',
+  'zone.repair': 'linha {line}, carácter {place}: {to} em vez de {from}',
+  'zone.take': 'Usar esta leitura',
+  'zone.anyway': 'O documento mostra mesmo estas linhas: procurar assim',
+  'zone.expiry': 'Validade',
 }
