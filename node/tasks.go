@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"slices"
+	"strings"
 	"time"
 
 	"vigie/cluster"
@@ -135,6 +136,10 @@ func (n *Node) listIncidentTasks() (tasks []upkeep.Task, _ error) {
 		}
 		task := upkeep.NewTask(upkeep.Warning, "incident", string(c.ID), c.ID, time.UnixMilli(c.Due).UTC().Format("2006-01-02 15:04 UTC"))
 		task.Detail = texts.Same(c.Title)
+		kind, _, _ := strings.Cut(c.Watch, ":")
+		if noticed := texts.Find("watch", "noticed_"+kind); !noticed.IsZero() { // A title that Vigie wrote itself is English.
+			task.Detail.French, task.Detail.Portuguese = noticed.French, noticed.Portuguese
+		}
 		if c.Late(n.nowMillis()) {
 			task.Level = upkeep.Danger
 		}

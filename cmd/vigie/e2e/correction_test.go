@@ -59,7 +59,7 @@ func TestE2ECorrectedTraveller(t *testing.T) {
 	d.second.fails(exitFailure, "Call the owner", "hit", "follow-up", hit, "--measure", "handed_over")
 	d.second.ok("hit", "follow-up", hit, "--measure", "handed_over", "--validity-checked")
 	all := append(both, referredName, "Loi 2005-06", "data:image/jpeg")
-	d.second.has(d.printHandover(hit, "en"), append(all, "as agreed with the issuer")...)
+	d.second.has(d.printHandover(hit, "en"), append(all, "as agreed with the owner")...)
 
 	file := filepath.Join(t.TempDir(), "dossier.zip")
 	admin.ok("hit", "export", hit, "--to", file, "--recipient", "Parquet", "--reason", "requisition 112/2026")

@@ -92,7 +92,7 @@ func TestE2EOwnCertificate(t *testing.T) {
 		if status := fetchStatus(t, tablet, c.URL(0), ""); status != http.StatusOK {
 			t.Errorf("the console answers %d", status)
 		}
-		if out := admin.ok("status"); strings.Contains(out, "node's HTTPS certificate") != endsSoon {
+		if out := admin.ok("status"); strings.Contains(out, "server's HTTPS certificate") != endsSoon {
 			t.Errorf("the certificate ends soon: %v, but the status is:\n%s", endsSoon, out)
 		}
 	}

@@ -120,7 +120,7 @@ func TestE2ERestoreUndoesNoDecision(t *testing.T) {
 	// The post's word is marked at home, and the post keeps its orders.
 	listed := h.admin.until([]string{"The account was disabled"}, "country", "returned")
 	h.admin.has(listed, "URGENT: "+innocent.name, "The traveller was ruled out", "by second.line", "URGENT: "+impostor.name,
-		"clearance was revoked", lifted.name, "The alert was lifted", "the post's word alone")
+		"clearance was revoked", lifted.name, "The entry was lifted", "the post's word alone")
 	if !strings.HasPrefix(listed, "URGENT: "+innocent.name) {
 		t.Errorf("the prisoner does not come first:\n%s", listed)
 	}

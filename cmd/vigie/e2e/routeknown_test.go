@@ -84,7 +84,7 @@ func playSecondService(c *routeCase) {
 	c.deliverWords(c.keeper, []string{"Seen"}, "entry", "case", watched.id)
 	c.keeper.lacks(c.keeper.ok("entry", "case", watched.id), "left free")
 	if c.route.country == "" {
-		c.deliverWords(c.keeper, []string{"was arrested on", "on another alert"}, "entry", "case", watched.id)
+		c.deliverWords(c.keeper, []string{"was arrested on", "on another entry"}, "entry", "case", watched.id)
 	}
 }
 

@@ -111,7 +111,7 @@ cat serve.log`
 	cmd.Dir = t.TempDir()
 	cmd.Env = []string{"HOME=" + cmd.Dir, "PATH=" + os.Getenv("PATH")}
 	out, err := cmd.CombinedOutput()
-	shown := strings.Count(string(out), "Whoever gets this node's disk reads the list.")
+	shown := strings.Count(string(out), "Whoever gets this server's disk reads the list.")
 	if err != nil || shown != 3 || !strings.Contains(string(out), "setup_unsafe") {
 		t.Errorf("today, status and the log must each have the task: %v\n%s", err, out)
 	}

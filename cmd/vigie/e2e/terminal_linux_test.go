@@ -162,7 +162,7 @@ func runCommonCommands(t *testing.T, locale string) {
 	o.see(exitOK, makeImport(t, o.path, makeRows(3))...)
 	o.see(exitOK, "entry", "edit", entry, "--set", "action=Localiser")
 	o.has(o.see(exitOK, "entry", "show", entry), longName, map[string]string{"en": "smuggler", "fr": "passeur"}[locale[:2]])
-	o.has(o.see(exitOK, "entry", "history", entry), "operator of node1")
+	o.has(o.see(exitOK, "entry", "history", entry), "node1 (vigie init)")
 	o.has(o.see(exitOK, "entry", "list", "--status", "Active"), entry, "CONCEIÇÃO")
 	for _, command := range []string{
 		"document list --issuer Senegal", "status", "today", "audit list --limit 4 --newest", "user list",

@@ -372,7 +372,7 @@ func newOperatorKey(node string, now time.Time) (watchlist.APIKey, string, error
 		return watchlist.APIKey{}, "", err
 	}
 	return watchlist.APIKey{
-		ID: tok.ID, SecretHash: tok.Hash(), Role: watchlist.RoleAdministrator, Label: "operator of " + node + " (vigie init)",
+		ID: tok.ID, SecretHash: tok.Hash(), Role: watchlist.RoleAdministrator, Label: node + " (vigie init)",
 		CreatedAt: now.UnixMilli(), ExpiresAt: now.Add(operatorKeyLife).UnixMilli(),
 	}, tok.String(), nil
 }

@@ -91,7 +91,7 @@ func runRecover(ctx context.Context, env *cli.Env, reason, confirm string, keeps
 	if err != nil {
 		return err
 	}
-	key.Label = "operator of " + c.Node.Name + " (vigie recover)"
+	key.Label = c.Node.Name + " (vigie recover)"
 	operator := &key
 	if keepsAccess {
 		operator = nil

@@ -154,7 +154,7 @@ func restoreInto(ctx context.Context, env *cli.Env, c *config.Config, a *backup.
 	if err != nil {
 		return nil, err
 	}
-	key.Label = "operator of " + c.Node.Name + " (vigie restore)"
+	key.Label = c.Node.Name + " (vigie restore)"
 	defer warnOfFullDisk(env, c.Node.DataDir)()
 	res, err := offline.Restore(ctx, offline.RestoreConfig{
 		Init: initConfig(c, command.New("local", command.APIKeyPut{Key: key})),

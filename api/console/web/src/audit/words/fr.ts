@@ -1,7 +1,9 @@
 import operations from '../../shared/operations.fr'
+import watch from '../../shared/watch.fr'
 
 export default {
   ...operations,
+  ...watch,
   'trail.title': 'Qui a vu et fait quoi',
   'trail.question': 'Qui a cherché cette personne ?',
   'trail.go': 'Chercher dans les journaux',
@@ -11,7 +13,9 @@ export default {
   'trail.entry.is': 'Fiche du {day} ({owner}) : {status}',
   'trail.entry.choose': '{n} fiches trouvées. Choisissez-en une.',
   'trail.entry.many': 'Plus de {n} fiches trouvées. Précisez le nom.',
-  'trail.entry.none': 'Aucune fiche trouvée. Vérifiez l’orthographe, ou donnez le numéro d’une fiche effacée ou réservée.',
+  'trail.entry.none':
+    'Aucune fiche trouvée. Vérifiez l’orthographe, ou donnez le numéro d’une fiche effacée ou réservée. ' +
+    'La recherche d’un voyageur sans fiche ne se retrouve pas par son nom : le journal n’en garde aucun.',
   'trail.reason.hint': 'Exigé pour un nom ou une affaire. N’y mettez pas de nom.',
   'trail.nodes': 'Journaux lus : {names}.',
   'trail.shown': 'Un acte sur une autre fiche compte s’il a montré celle-ci.',
@@ -129,6 +133,7 @@ export default {
   'dossier.written': '{name} est enregistré sur cet appareil. Remettez-le, puis effacez-le d’ici.',
   'journal.title': 'Extrait pour la justice',
   'journal.help': 'Une archive signée : ce que tous les journaux disent de ces jours, avec la preuve que rien n’en manque.',
+  'journal.hit': 'Le dossier pour la justice sur un seul voyageur se demande à un administrateur.',
   'journal.go': 'Écrire l’extrait',
   'journal.since': 'Premier jour',
   'journal.until': 'Dernier jour',
@@ -148,11 +153,6 @@ export default {
   'cases.reply': 'Réponse',
   'cases.reply.hint': 'La réponse qui ne dit rien est la même pour tous, inscrits ou non.',
   'cases.in_error': 'Noté par erreur : le délai court de nouveau',
-  'watch.entries': 'Un compte a vu beaucoup de fiches',
-  'watch.searches': 'Un compte a fait beaucoup de recherches',
-  'watch.again': 'Un compte retombe sans cesse sur une même fiche',
-  'watch.canary': 'Un compte est tombé sur une fiche leurre',
-  'watch.calibration': 'Un nouvel étalonnage des visages attend un autre administrateur',
   'reply.restricted': 'Qui ne dit rien',
   'reply.disclosed': 'Qui communique les données',
   'act.note': 'Note',
@@ -239,7 +239,7 @@ export default {
   'calibration.title': 'Exactitude des visages',
   'calibration.point': 'Réglage : une piste à tort pour au plus {fpir} voyageurs, avec {n} visages comparés.',
   'calibration.cohort': 'Mesuré sur : {cohort}',
-  'calibration.current': 'Ce serveur compare avec la version en vigueur, {version}.',
+  'calibration.current': 'Ce serveur compare avec la version en vigueur.',
   'calibration.changing': 'Ce serveur passe à la version {version}.',
   'calibration.no_file': 'Ce serveur n’a pas encore reçu la version {version}.',
   'calibration.unusable_file': 'Ce serveur ne peut pas lire la version {version} : appelez le service informatique.',

@@ -14,7 +14,7 @@ export default {
   'cost.unasked': 'Measures that {recipient} may ask for without your decision from now on: {n}.',
   'cost.no_partner': 'These terms are for {recipient}, which is no partner. Check the code.',
   'cost.machine': 'Nobody will be able to work at this machine any more.',
-  'cost.incomplete': 'The node could not count the whole cost. Ask the posts who is held.',
+  'cost.incomplete': 'The server could not count the whole cost. Ask the posts who is held.',
   'cost.irreversible': 'This cannot be undone.',
   'cost.ask': 'Go on all the same?',
   'cost.reported': 'Hit reports that will go to {recipient}: {n}.',

@@ -45,7 +45,7 @@ export default {
   'send.waiting': 'Pas de réponse. L’envoi repartira de lui-même au retour de la liaison, et ne comptera qu’une fois.',
   'send.cancel': 'Ne plus envoyer',
   'read.busy': 'Lecture…',
-  'read.own': 'Ce poste est coupé du réseau : voici sa propre copie, vieille de {age}. Rien ne peut être changé ici pour l’instant.',
+  'read.own': 'Ce poste est sans liaison : voici sa propre copie, vieille de {age}. Rien ne peut être changé ici pour l’instant.',
   'diff.before': 'Avant :',
   'diff.after': 'Après :',
   'table.search': 'Rechercher',

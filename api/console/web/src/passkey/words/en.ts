@@ -11,7 +11,7 @@ export default {
   'change.wrong': 'This password is wrong.',
   'change.unchanged': 'Choose a password other than the old one.',
   'change.weak': 'Too easy to guess: choose another.',
-  'change.cut': 'This post is cut off from the network: the password can’t be changed. Try again in a moment.',
+  'change.cut': 'This post is cut off: the password can’t be changed. Try again in a moment.',
   'passkey.use': 'Use a passkey',
   'passkey.mine': 'My passkeys',
   'passkey.what': 'A passkey takes the place of the password: the device knows you by your finger, your face or your code. It never leaves the device.',

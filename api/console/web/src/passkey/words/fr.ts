@@ -11,7 +11,7 @@ export default {
   'change.wrong': 'Ce mot de passe est incorrect.',
   'change.unchanged': 'Choisissez un mot de passe différent de l’ancien.',
   'change.weak': 'Trop facile à deviner : choisissez-en un autre.',
-  'change.cut': 'Ce poste est coupé du réseau : le mot de passe ne peut pas être changé. Réessayez dans un instant.',
+  'change.cut': 'Ce poste est sans liaison : le mot de passe ne peut pas être changé. Réessayez dans un instant.',
   'passkey.use': 'Utiliser une clé d’accès',
   'passkey.mine': 'Mes clés d’accès',
   'passkey.what': 'Une clé d’accès remplace le mot de passe : l’appareil vous reconnaît à votre doigt, à votre visage ou à votre code. Elle ne le quitte pas.',

@@ -21,9 +21,9 @@ export default {
   'removed.erased': '{name} est exclu et a effacé ses copies des voyageurs.',
   'removed.kept':
     '{name} est exclu, mais détient encore des voyageurs qu’il n’a pu remettre ou effacer. Il ne les montre à personne. Faites ' +
-    'ressaisir en seconde ligne ceux qui attendent. Laissez-le en marche et relié tant que « vigie status » y en compte.',
+    'ressaisir en deuxième ligne ceux qui attendent. Laissez-le en marche et relié tant que « vigie status » y en compte.',
   'removed.unconfirmed':
-    '{name} est exclu, mais n’a pas confirmé l’effacement de ses copies des voyageurs. Faites ressaisir en seconde ligne ceux qui y ' +
+    '{name} est exclu, mais n’a pas confirmé l’effacement de ses copies des voyageurs. Faites ressaisir en deuxième ligne ceux qui y ' +
     'attendent. Démarrez-le avec sa liaison, dans cette version, jusqu’à ce que son journal indique travellers_erased.',
   'removed.disk': 'Ensuite, arrêtez-le et mettez son disque sous clé : il a la liste, et peut-être l’unique copie de la fin du journal.',
   'theft.under_way': 'Le remplacement des secrets est encore en cours.',
@@ -190,6 +190,7 @@ export default {
   'post.add': 'Inviter un poste',
   'post.invite': 'Créer l’invitation',
   'post.name': 'Nom du poste',
+  'post.addresses': 'Adresses auxquelles le poste joint le centre',
   'post.name.hint': 'Minuscules, chiffres ou tiret, comme kidira.',
   'post.invited': 'Invité',
   'post.joined': 'En service',
