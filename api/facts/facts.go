@@ -35,7 +35,7 @@ func (a Answers) FillPrivacy(out *dossier.Privacy, by string, now time.Time) {
 	out.Ended, out.Traces, out.Session = describeRetentionFrench(set.EndedS), formatDaysFrench(set.TracesS), formatDaysFrench(set.SessionS)
 	out.AuditKept = "effacé au bout de " + formatDaysFrench(set.AuditS)
 	if set.Unrecorded {
-		out.AuditKept += " ; sur ce nœud, les recherches continuent quand il ne peut être écrit, et y sont inscrites ensuite"
+		out.AuditKept += " ; sur ce serveur, les recherches continuent quand il ne peut être écrit, et y sont inscrites ensuite"
 	}
 	for _, m := range st.Members {
 		out.Members = append(out.Members, m.Name)

@@ -1,6 +1,7 @@
 package audit
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"strings"
@@ -102,5 +103,8 @@ func (h *Inventory) listPartners(ctx context.Context, out *client.Inventory) err
 	read, errPolicy := h.Partners.GetSharingPolicy(ctx, gen.GetSharingPolicyRequestObject{})
 	policy, _ := read.(gen.GetSharingPolicy200JSONResponse)
 	out.Policy = client.SharingPolicy(policy)
+	if u, err := h.Node.Accounts.User(watchlist.UserID(policy.DecidedBy)); err == nil {
+		out.Policy.DecidedBy = cmp.Or(u.FullName, u.Login) // The papers name a person, and no id.
+	}
 	return errors.Join(errPartners, errPolicy)
 }

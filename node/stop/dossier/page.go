@@ -224,6 +224,8 @@ func render(page string, v any, name func(string) string) ([]byte, error) {
 		"rate":     formatRate,
 		"rounded":  formatRounded,
 		"periods":  listPeriods,
+		"period":   formatPeriod,
+		"country":  nameCountry,
 		"photo":    embedPhoto,
 		"shorten":  shorten,
 		"values":   joinValues,

@@ -2,9 +2,11 @@ package dossier
 
 import (
 	"fmt"
+	"strings"
 	"time"
 
 	"vigie/watchlist"
+	"vigie/watchlist/cell"
 )
 
 // Privacy is the content of the file for the data protection authority. Its texts are in French.
@@ -52,6 +54,17 @@ func listPeriods() map[string]string {
 		"Digest": formatDays(watchlist.KeepTakenOff),
 	}
 }
+
+// formatPeriod writes a month such as 2027-01 as 01/2027. A year stays as it is.
+func formatPeriod(period string) string {
+	if year, month, ok := strings.Cut(period, "-"); ok {
+		return month + "/" + year
+	}
+	return period
+}
+
+// nameCountry returns the French name of a country's code.
+func nameCountry(code any) string { return cell.NameCountry(watchlist.Country(fmt.Sprint(code)), "fr") }
 
 // RoleUse says who may do what.
 type RoleUse struct {
