@@ -2,6 +2,9 @@ package region
 
 import (
 	"errors"
+	"slices"
+	"strconv"
+	"strings"
 
 	"vigie/cluster/member/pki"
 	"vigie/cluster/registry"
@@ -26,7 +29,7 @@ func (a *Posts) Invite(name string, addresses []string, code pki.Code) (put comm
 	if err != nil {
 		return put, "", err
 	}
-	if !watchlist.ValidAddresses(addresses) {
+	if !watchlist.ValidAddresses(addresses) || slices.ContainsFunc(addresses, lacksPort) {
 		return put, "", fieldError("/addresses", "malformed", "at most 8 addresses of the form HOST:PORT")
 	}
 	if _, err := registry.Home.Get(a.Registry); err != nil { // At a post, the command is refused with a better reason.
@@ -50,4 +53,11 @@ func (a *Posts) Invite(name string, addresses []string, code pki.Code) (put comm
 	put.Post = post
 	invitation, err = inv.Text()
 	return put, invitation, err
+}
+
+// lacksPort reports whether an address ends in no port's number. To ValidAddresses, which the state machine uses and which so can't
+// change, https://HOST is the host "https".
+func lacksPort(address string) bool {
+	_, err := strconv.ParseUint(address[strings.LastIndex(address, ":")+1:], 10, 16)
+	return err != nil
 }
