@@ -30,7 +30,7 @@ test('a set of entries is changed after a preview, and the change is undone', as
   await page.getByText('Modifiées : 1.').waitFor()
   assert.deepEqual(await countries(), ['GMB'])
   acceptCosts(page)
-  await press(page, 'Annuler cette modification')
+  await press(page, 'Défaire cette modification')
   await page.getByText('Rétablies : 1.').waitFor()
   assert.deepEqual(await countries(), [])
   assert.deepEqual(wrong, [])

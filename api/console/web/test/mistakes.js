@@ -121,9 +121,9 @@ test('a link between two births asks first, and a merge is undone', async () => 
 
   await ask(admin, `entries/${smuggler.id}/merge`, { into: cousin.id, reason: 'pris pour un seul homme' })
   await visit(admin, `entries/${smuggler.id}`)
-  await act(admin, 'Annuler la fusion')
+  await act(admin, 'Défaire la fusion')
   await dialog.getByLabel('Motif').fill('ce sont deux cousins')
-  await press(dialog, 'Annuler la fusion')
-  await see(admin, 'La fusion est annulée')
+  await press(dialog, 'Défaire la fusion')
+  await see(admin, 'La fusion est défaite')
   assert.equal((await ask(admin, `adjudications/${prisoner.id}`)).entry_name, 'Samba WEXOLAR')
 })

@@ -45,6 +45,7 @@ test('a vehicle is listed before its owner is known, holds nobody, and gets its 
   await visit(office, 'entries/new')
   await press(office, 'Ajouter un véhicule, une embarcation ou un téléphone')
   await office.getByRole('group', { name: 'Objet lié 1' }).getByRole('textbox').fill('TH 7305 XC')
+  await office.getByLabel('Catégorie').selectOption('smuggler')
   await office.getByLabel('Consigne').selectOption('arrest')
   for (const label of ['Infraction', 'Base légale', 'Référence de l’affaire']) await office.getByLabel(label).fill('PV 7')
   await shot(office, 'vehicle-new', { fullPage: true })
@@ -58,7 +59,7 @@ test('a vehicle is listed before its owner is known, holds nobody, and gets its 
   await page.getByRole('link', { name: 'Objets' }).click()
   await page.locator('#object-value').fill('th-7305-xc')
   await press(page, 'Chercher')
-  await page.getByText('ni arrestation ni rétention').waitFor()
+  await page.getByText('ni interpellation ni rétention').waitFor()
   assert.doesNotMatch(await page.getByRole('main').innerText(), /Interpeller/)
   await shot(page, 'vehicle-desk', { fullPage: true })
 

@@ -24,6 +24,7 @@ export async function describe(page, name) {
   const [given, surname] = name.split(' ')
   await page.getByLabel('Nom de famille').fill(surname)
   await page.getByLabel('Prénoms').fill(given)
+  await page.getByLabel('Catégorie').selectOption('smuggler')
   await page.getByLabel('Consigne').selectOption('locate')
   await page.getByLabel('Infraction').fill('Transport de migrants')
   await page.getByLabel('Base légale').fill('Mandat 12/2026')

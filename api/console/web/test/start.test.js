@@ -74,6 +74,7 @@ test('the console leads through accounts, a first list and a first search', { sk
   await shot(page, 'first-steps-list')
   await visit(page, 'entries/new')
   await page.getByLabel('Nom de famille').fill('Zerbinetta Wxohalt')
+  await page.getByLabel('Catégorie').selectOption('smuggler')
   await page.getByLabel('Consigne').selectOption('locate')
   for (const label of ['Infraction', 'Base légale', 'Référence de l’affaire']) await page.getByLabel(label).fill('Spécimen')
   await press(page, 'Continuer')

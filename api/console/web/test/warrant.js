@@ -32,6 +32,7 @@ async function typeWarrant(reference) {
     'Référence de l’affaire': reference,
   }
   for (const [label, text] of Object.entries(typed)) await findField(label).fill(text)
+  await findField('Catégorie').selectOption('smuggler')
   await findField('Consigne').selectOption('arrest')
 }
 

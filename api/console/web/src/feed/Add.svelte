@@ -1,24 +1,24 @@
 <!-- Adds a partner by its card, or replaces the card of one, and opens its page. -->
 <script lang="ts">
-  import { Act, answer, api, Input, t, to } from '../office/kit'
-  import { once } from '../office/once.svelte'
+  import { Act, answer, api, Input, keepTyped, t, to } from '../office/kit'
   import TermsFields from './decisions/TermsFields.svelte'
   import { findTerms, isRestricting } from './policy'
 
   let { done }: { done: () => Promise<unknown> } = $props()
   const fillForm = () => ({ fingerprint: '', phone: '', follow: true, replace: false, anew: false, terms: findTerms('') })
   let form = $state(fillForm())
+  const pasted = keepTyped('partner', () => ({ card: '' }))
   // The node refuses a card that names no country.
-  const partner = $derived(/^country (\w{3})/m.exec(once.card)?.[1])
+  const partner = $derived(/^country (\w{3})/m.exec(pasted.card)?.[1])
   const body = $derived.by(() => {
     const { fingerprint, phone, follow, replace, anew } = form
     const terms = partner && !replace && isRestricting(form.terms) ? { ...form.terms, partner } : undefined
-    return { card: once.card, fingerprint: fingerprint.trim(), phone: phone.trim(), follow, replace, anew: replace && anew, terms }
+    return { card: pasted.card, fingerprint: fingerprint.trim(), phone: phone.trim(), follow, replace, anew: replace && anew, terms }
   })
 
   async function openPage() {
     const address = to('partners', partner)
-    once.card = ''
+    pasted.card = ''
     await done()
     location.hash = address
   }
@@ -26,7 +26,7 @@
 
 <Act look="main" label={t('partner.add')} go={t(form.replace ? 'partner.replace' : 'partner.add')} {body} done={openPage}
   prepare={() => (form = fillForm())} send={({ header, signal }) => answer(api.POST('/v1/partners', { params: { header }, body, signal }))}>
-  <Input label={t('partner.card')} at="/card" rows={5} bind:value={once.card} hint={t('partner.card.hint')} />
+  <Input label={t('partner.card')} at="/card" rows={5} bind:value={pasted.card} hint={t('partner.card.hint')} />
   <Input label={t('partner.fingerprint')} at="/fingerprint" bind:value={form.fingerprint} maxlength={40} spellcheck="false"
     hint={t('partner.fingerprint.hint')} />
   <Input label={t('add.phone')} at="/phone" bind:value={form.phone} maxlength={64} inputmode="tel" />

@@ -1,6 +1,6 @@
 <!-- The list of partners with what concerns the whole country, or one partner. -->
 <script lang="ts">
-  import { onMount } from 'svelte'
+  import { onMount, untrack } from 'svelte'
   import { country, t as common } from '../lib/words.svelte'
   import { keepFresh } from '../upkeep/state'
   import { answer, api, begin, Head, join, PageTabs, Reading, Shown, t, to } from '../office/kit'
@@ -30,6 +30,8 @@
     ['restore', join(t('returned.title'), hasReturned && t('fleet.trouble'))],
   ])
   $effect(() => void (code && begin()))
+  // A colleague may have added the country since the list was read.
+  $effect(() => void (code && untrack(() => partners.value && !partner && done())))
 </script>
 
 <main id="content" class="wide office">

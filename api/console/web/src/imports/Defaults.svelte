@@ -11,7 +11,7 @@
 </script>
 
 {#snippet inputs(shown: Setting[], blank: string)}
-  <div class="halves">
+  <div class="grid">
     {#each shown as { key, options, hint, isDate } (key)}
       <Input label={translateField(key)} at="/set/{key}" bind:value={upload.settings[key]!} {hint} type={isDate ? 'date' : 'text'}
         options={options && [['', blank], ...options]} maxlength={4000} />

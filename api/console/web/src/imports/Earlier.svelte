@@ -23,7 +23,7 @@
   <Shown of={past}>
     <Table label={t('undo.written')} {heads} {rows} key={({ batch }) => batch} none={t('undo.none')}>
       {#snippet row({ batch, label, at, written, undone })}
-        <th scope="row"><bdi>{label || batch}</bdi>{#if label}<span class="note">{batch}</span>{/if}</th>
+        <th scope="row"><bdi>{label || batch}</bdi></th>
         <td>{moment(at)}</td>
         <td>{number(written)} {undone ? t('undo.already', { n: undone }) : ''}</td>
         <td class="act">

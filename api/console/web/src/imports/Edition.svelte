@@ -40,7 +40,7 @@
 </script>
 
 <div class="panel">
-  <div class="halves">
+  <div class="grid">
     <Input label={t('edition.of')} at="/sources" {options} hint={why} bind:value={() => upload.knownSource, chooseSource} />
     <Input label={t('edition.name')} at="/source" bind:value={upload.newSource} hint={t('edition.hint')} maxlength={200} />
     {#if isKnown}

@@ -84,10 +84,7 @@
         <button aria-disabled={upload.sending.busy} onclick={() => upload.saveRejected(faults)}>{t('run.download')}</button>
       {/if}
       <button class={run.phase === 'written' ? '' : 'quiet'} onclick={forgetFile}>{t('import.other')}</button>
-      {#if run.hasBegun}
-        <button class="quiet" onclick={() => undo?.ask(batch, label)}>{t('undo.this')}</button>
-        <span class="note">{t('undo.batch')} <code>{batch}</code></span>
-      {/if}
+      {#if run.hasBegun}<button class="quiet" onclick={() => undo?.ask(batch, label)}>{t('undo.this')}</button>{/if}
     </div>
     {#if run.phase === 'written'}<Change watch={run.alerts} />{/if}
   {/if}

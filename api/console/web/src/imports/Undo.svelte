@@ -33,7 +33,9 @@
   <Ask title={t('undo.go')} go={t('undo.go')} {sending} submit={undo} close={() => (asked = undefined)} reason={t('reason')}
     hint={t('reason.hint')}>
     <p>{t('undo.help')}</p>
-    {#if asked.label}<strong class="id"><bdi>{asked.label}</bdi></strong>
-    {:else}<Input label={t('undo.batch')} at="/batch" bind:value={asked.batch} maxlength={64} spellcheck="false" />{/if}
+    {#if asked.label}
+      <strong class="id"><bdi>{asked.label}</bdi></strong>
+      <details><summary>{t('undo.hand')}</summary><p>{t('undo.batch')} <code class="id">{asked.batch}</code></p></details>
+    {:else}<Input label={t('undo.batch')} at="/batch" bind:value={asked.batch} maxlength={64} hint={t('undo.batch.hint')} />{/if}
   </Ask>
 {/if}

@@ -21,6 +21,8 @@
   /** A link from the counts names the filter with which the list opens. Coming back to it keeps the place. */
   let { only, batch = '' }: { only?: 'indistinct' | 'displaced' | 'review' | 'ending' | 'drafts' | 'batch'; batch?: string } = $props()
   untrack(() => {
+    // The entries of one import are shown at its address alone, so that no later act or export is narrowed to them unawares.
+    if (place.filters.batch !== batch) place.reset({ batch })
     if (!only || history.state === only) return
     history.replaceState(only, '')
     if (only === 'batch') place.reset({ batch })
@@ -140,6 +142,9 @@
   {/if}
   <ActionMenu items={menu} label={t('person.acts')} />
 </Head>
+{#if place.filters.batch}
+  <Note tone="calm">{t('many.written')} <a class="back" href={to('entries')}>{t('many.everybody')}</a></Note>
+{/if}
 {#if isExporting && selection}
   <Export filters={describeExport(selection)} close={() => (isExporting = false)} done={() => cluster.look()} />
 {:else if isExporting && place.shown}<Note role="status">{t('entries.tick')}</Note>{/if}
@@ -150,10 +155,6 @@
       <Input label={t('reason')} at="/reason" bind:value={place.filters.reason} maxlength={500} title={t('reason.hint')} />
     {/if}
     <Input label={t('entries.case')} at="/case" bind:value={place.filters.case} maxlength={200} onchange={() => place.reload?.()} />
-    {#if place.filters.batch}
-      <Input label={t('many.written')} at="/batch" bind:value={place.filters.batch}
-        options={[any, [place.filters.batch, t('many.chosen')]]} />
-    {/if}
     <Input label={t('column.status')} at="/status" bind:value={place.filters.status}
       options={[any, ...statuses.map((s) => [s, t(`status.${s}`)] as const)]} />
     <Input label={t('column.category')} at="/category" bind:value={place.filters.category} options={[any, ...listCategories()]} />

@@ -1,14 +1,15 @@
 <script lang="ts">
-  import { answer, api, Ask, Form, Input, knowPeople, moment, type Schemas, Sending, session, t, who } from '../office/kit'
+  import { untrack } from 'svelte'
+  import { answer, api, Ask, Form, Input, keepTyped, knowPeople, moment, type Schemas, Sending, session, t, who } from '../office/kit'
   import NameAlerts from './NameAlerts.svelte'
 
   /** Two administrators make an entry alert on its name; each sees the expected false alerts before deciding. */
   let { entry, changed }: { entry: Schemas['Entry']; changed: () => unknown } = $props()
   const sending = new Sending()
   const override = $derived(entry.alert_override)
-  let open = $state(false)
+  const typed = keepTyped(untrack(() => `override/${entry.id}`), () => ({ reason: '' }))
+  let open = $state(!!typed.reason)
   let withdrawing = $state(false)
-  let reason = $state('')
   let impact = $state.raw<Schemas['Impact'] | null>(null)
   const seen = $derived(impact?.revision === entry.revision ? impact : null)
   /** The step that is open to whoever is signed in. */
@@ -20,7 +21,7 @@
   })
 
   async function look() {
-    const body = { purpose: 'investigation' as const, reason: reason.trim() }
+    const body = { purpose: 'investigation' as const, reason: typed.reason.trim() }
     const params = { path: { entry: entry.id } }
     impact = (await sending.run([body, entry.revision], (_, signal) =>
       answer(api.POST('/v1/entries/{entry}/impact', { params, body, signal })))) ?? null
@@ -31,7 +32,7 @@
     const got = await sending.run([entry.id, entry.revision, body], (key, signal) => answer(api.POST('/v1/entries/{entry}/alert-override', {
       params: { path: { entry: entry.id }, header: { 'If-Match': `"${entry.revision}"`, 'Idempotency-Key': key } }, body, signal,
     })))
-    if (got) reason = ''
+    if (got) typed.reason = ''
     await changed()
     return !!got
   }
@@ -52,8 +53,8 @@
     {:else if override}<p role="status"><strong>{t('override.waits')}</strong></p>{/if}
     {#if step && !withdrawing}
       <Form {sending} go={t(seen ? `override.${step}` : 'override.look')} label={t('override.title')}
-        submit={() => (seen ? decide({ step, reason: reason.trim() }) : look())}>
-        <Input label={t('override.why')} at="/reason" bind:value={reason} maxlength={500} hint={t('reason.hint')} />
+        submit={() => (seen ? decide({ step, reason: typed.reason.trim() }) : look())}>
+        <Input label={t('override.why')} at="/reason" bind:value={typed.reason} maxlength={500} hint={t('reason.hint')} />
         {#if seen}
           <NameAlerts impact={seen} />
           {#if !seen.indistinct}<p class="hint">{t('override.needless')}</p>{/if}

@@ -2,6 +2,7 @@
 <script lang="ts">
   import { answer, api, Card, country, moment, Reading, Row, type Schemas, session, Shown, t } from '../office/kit'
   import Preview from '../feed/Preview.svelte'
+  import NoPartner from './NoPartner.svelte'
 
   let { entry }: { entry: Schemas['Entry'] } = $props()
   const holders = new Reading((consistency) =>
@@ -25,6 +26,7 @@
           {#if note}<Row tone={state === 'holds' ? 'good' : 'warn'} title={t(`holders.posts.${state}`)} {note} />{/if}
         {/each}
       </ul>
+      <NoPartner codes={entry.releasable_to?.filter((code) => !items.some(({ partner }) => partner === code)) ?? []} />
     {/snippet}
   </Shown>
 </Card>

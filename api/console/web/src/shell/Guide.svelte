@@ -13,15 +13,18 @@
     administrator: ['nodes', 'partners', 'accounts'],
     auditor: ['log', 'cases', 'figures'],
   }
-  /** The guide that explains the screen. Each role's own guide explains its Today. */
-  const guide = $derived(Object.entries(screensByGuide).find(([, screens]) => screens.includes(id))?.[0] ?? session.me?.role ?? '')
+  const role = session.me?.role ?? ''
+  const screenGuide = $derived(Object.entries(screensByGuide).find(([, screens]) => screens.includes(id))?.[0])
+  /** Everybody reads the guide of their own role. An administrator may do the work of all, and gets the guide to the screen. */
+  const guide = $derived((role === 'administrator' && screenGuide) || role)
   const file = $derived(guide in screensByGuide && guide !== 'border' ? `console/${guide}.${lang()}` : border[lang()])
   const html = $derived(pages[`../../../../../docs/guide/${file}.md`]!())
 
   function showPart(article: HTMLElement): () => void {
     // The frame first puts the focus on the page's heading.
     const frame = requestAnimationFrame(() => {
-      const part = article.querySelector<HTMLElement>(`[data-screens~="${CSS.escape(id)}"]`)
+      const findPart = (screen: string) => article.querySelector<HTMLElement>(`[data-screens~="${CSS.escape(screen)}"]`)
+      const part = findPart(id) ?? (role === 'supervisor' ? findPart('second') : null)
       part?.focus({ preventScroll: true })
       part?.scrollIntoView()
     })

@@ -16,7 +16,7 @@
 
   function showInvitation(invitation: Schemas['EdgePostInvitation']) {
     once.invitation = invitation
-    name = phone = ''
+    name = phone = typed = ''
     changed()
   }
 </script>
@@ -33,5 +33,5 @@
     <Input label={t('post.name')} at="/name" bind:value={name} maxlength={64} spellcheck="false" hint={t('post.name.hint')} />
     <Input label={t('object.phone')} at="/phone" bind:value={phone} maxlength={64} inputmode="tel" />
   {/if}
-  <Input label={t('country.addresses')} at="/addresses" rows={2} bind:value={typed} hint={t('successor.addresses')} />
+  <Input label={t('post.addresses')} at="/addresses" rows={2} bind:value={typed} hint={t('successor.addresses')} />
 </Act>

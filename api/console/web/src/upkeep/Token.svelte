@@ -7,7 +7,7 @@
 </script>
 
 <Act label={t('node.add')} go={t('node.add.go')} {body} send={({ signal }) => answer(api.POST('/v1/cluster/tokens', { body, signal }))}
-  done={(token: Schemas['Token']) => (once.token = token)}>
+  prepare={() => (body.role = 'nonvoter')} done={(token: Schemas['Token']) => (once.token = token)}>
   <Input label={t('role')} at="/role" bind:value={body.role} options={[['nonvoter', t('node.nonvoter')], ['voter', t('node.voter')]]}
     hint={t('node.add.hint')} />
 </Act>

@@ -9,7 +9,8 @@
   let { keys, changed }: { keys: Reading<Schemas['KeyList']>; changed: (warnings?: Schemas['OfficeWarning'][]) => void } = $props()
   const sending = new Sending()
   const heads = $derived([t('key.label'), t('role'), t('column.status'), t('account.since'), t('key.until'), t('actions')])
-  const typed = $state({ label: '', role: 'officer', post: '', authority: '', expires: '' })
+  const blank = { label: '', role: 'officer', post: '', authority: '', expires: '' }
+  let typed = $state({ ...blank })
   let adding = $state(false)
   let revoking = $state.raw<Schemas['APIKey'] | null>(null)
 
@@ -23,7 +24,6 @@
     if (!got) return false
     // Absent when the first answer was lost: that key is revoked, and another one made.
     once.key = got.secret ?? t('key.lost')
-    typed.label = ''
     changed(got.office_warnings)
     return true
   }
@@ -64,7 +64,7 @@
   </Table>
 </Shown>
 {#if adding}
-  <Ask title={t('key.add')} go={t('key.add.go')} {sending} submit={add} close={() => (adding = false)}>
+  <Ask title={t('key.add')} go={t('key.add.go')} {sending} submit={add} close={() => ([adding, typed] = [false, { ...blank }])}>
     <Input label={t('key.label')} at="/label" bind:value={typed.label} maxlength={100} hint={t('key.label.hint')} />
     <Input label={t('role')} at="/role" bind:value={typed.role} options={[...listRoles(), ['node', t('role.node')]]} />
     <Post label={t('account.post')} bind:value={typed.post} />

@@ -1,14 +1,17 @@
 <!-- One section of the cluster's settings. Only what was edited is sent, after its cost was shown. -->
 <script lang="ts">
+  import { untrack } from 'svelte'
   import { confirmCost } from '../../office/cost'
-  import { advice, answer, api, Card, day, Form, Input, Note, type Schemas, Sending, t, to } from '../../office/kit'
+  import { advice, answer, api, Card, clearTyped, day, Form, Input, keepTyped, Note, type Schemas, Sending, t, to } from '../../office/kit'
 
   type Setting = Schemas['Setting']
   let { settings, isFixed, changed }: { settings: Setting[]; isFixed: boolean; changed: () => Promise<void> } = $props()
   const sending = new Sending()
-  /** What was typed, by key. A secret that was emptied is removed. */
-  let edits = $state<Record<string, string>>({})
-  let reason = $state('')
+  type Edits = Record<string, string>
+  const typed = keepTyped(untrack(() => `settings/${settings[0]!.section}`), () => ({ edits: {} as Edits, reason: '' }))
+  /** The secrets that were typed, which go with this form. One that was emptied is removed. */
+  let secrets = $state<Edits>({})
+  const findEdits = (one: Setting) => (one.kind === 'secret' ? secrets : typed.edits)
   let outcome = $state<'saved' | 'same' | ''>('')
   const switches = $derived([['false', t('settings.off')], ['true', t('settings.on')]] as const)
 
@@ -23,26 +26,26 @@
     ].filter(Boolean).join(' ')
   }
   /** A secret is never shown: its field is empty until a new one is typed. */
-  const read = (one: Setting) => edits[one.key] ?? (one.kind === 'secret' ? '' : one.value)
+  const read = (one: Setting) => findEdits(one)[one.key] ?? (one.kind === 'secret' ? '' : one.value)
   function write(one: Setting, value: string) {
     outcome = ''
-    if (value === (one.kind === 'secret' ? '' : one.value)) delete edits[one.key]
-    else edits[one.key] = value
+    if (value === (one.kind === 'secret' ? '' : one.value)) delete findEdits(one)[one.key]
+    else findEdits(one)[one.key] = value
   }
   function remove(secret: Setting, isRemoved: boolean) {
     write(secret, '')
-    if (isRemoved) edits[secret.key] = ''
+    if (isRemoved) secrets[secret.key] = ''
   }
 
   async function save() {
-    const values = { ...edits }
+    const values = { ...typed.edits, ...secrets }
     outcome = Object.keys(values).length ? '' : 'same'
     if (outcome || sending.busy || !(await confirmCost({ settings: values }))) return
-    const body = { values, reason: reason.trim() || undefined }
+    const body = { values, reason: typed.reason.trim() || undefined }
     if (!(await sending.run(body, (_, signal) => answer(api.PATCH('/v1/settings', { body, signal }))))) return
     await changed()
-    edits = {}
-    reason = ''
+    secrets = {}
+    clearTyped(typed)
     outcome = 'saved'
   }
 </script>
@@ -58,18 +61,13 @@
           type={isSecret ? 'password' : 'text'} autocomplete={isSecret ? 'new-password' : 'off'} autocapitalize="none" />
         {#if isSecret && one.value}
           <label class="check">
-            <input type="checkbox" checked={edits[one.key] === ''}
-              onchange={(e) => remove(one, e.currentTarget.checked)} />
+            <input type="checkbox" checked={secrets[one.key] === ''} onchange={(e) => remove(one, e.currentTarget.checked)} />
             {t('settings.remove')}
           </label>
         {/if}
       </fieldset>
     {/each}
-    <fieldset disabled={isFixed}><Input label={t('reason')} at="/reason" bind:value={reason} maxlength={500} /></fieldset>
+    <fieldset disabled={isFixed}><Input label={t('reason')} at="/reason" bind:value={typed.reason} maxlength={500} /></fieldset>
     {#if outcome}<Note role="status" tone={outcome === 'saved' ? 'good' : 'warn'}>{t(`settings.${outcome}`)}</Note>{/if}
   </Form>
 </Card>
-
-<style>
-  fieldset { max-width: 44rem; min-width: 0; margin: 0; padding: 0; border: 0; }
-</style>

@@ -15,7 +15,8 @@ export default {
   'account.stopped': 'Consulta da lista bloqueada neste servidor',
   'account.lift': 'Desbloquear',
   'account.lift.of': 'Desbloquear {login}',
-  'account.lift.help': 'Consultou demasiado a lista: pergunte porquê. As contagens recomeçam em todos os servidores; o incidente fica aberto.',
+  'account.lift.help':
+    'Consultou demasiado a lista: pergunte porquê. As contagens recomeçam em todos os servidores; o incidente fica aberto.',
   'account.lifted': 'Desbloqueada em {day}',
   'account.active': 'Ativa',
   'account.new': 'Palavra-passe por escolher',
@@ -132,7 +133,8 @@ export default {
   'webhook.fault': 'Último erro',
   'webhook.name.hint': 'Em minúsculas, como sala-comando. Reutilizar um nome substitui o endereço e o segredo.',
   'webhook.certificates': 'Certificados',
-  'webhook.certificates.hint': 'Em formato PEM. Só é necessário se o servidor ainda não confiar na autoridade de certificação do destinatário.',
+  'webhook.certificates.hint':
+    'Em formato PEM. Só é necessário se o servidor ainda não confiar na autoridade de certificação do destinatário.',
   'webhook.test': 'Enviar um teste',
   'webhook.remove': 'Deixar de notificar',
   'webhook.remove.of': 'Deixar de notificar {name}',

@@ -36,7 +36,7 @@
           key={(h) => h.number} none="">
           {#snippet row(h)}
             <th scope="row">{moment(h.at)}</th>
-            <td class="id">{h.version}</td>
+            <td><code class="id">{h.version}</code></td>
             <td>{#if h.shipped}{t('calibration.shipped')}{:else}<bdi>{h.reason}</bdi> <span class="note">{who(h.by)}</span>{/if}</td>
           {/snippet}
         </Table>

@@ -11,7 +11,8 @@
 
 <div class="top">
   <p>{t('canaries.help')}</p>
-  <Act look="main" label={t('canary.add')} asksReason body={entry} send={mark(entry.trim(), false)} done={() => list.look()}>
+  <Act look="main" label={t('canary.add')} asksReason body={entry} prepare={() => (entry = '')} send={mark(entry.trim(), false)}
+    done={() => list.look()}>
     <Input label={t('canary.entry')} at="/entry_id" bind:value={entry} maxlength={44} spellcheck="false" hint={t('canary.entry.hint')} />
   </Act>
 </div>
@@ -20,7 +21,7 @@
     <Table label={t('canaries.title')} heads={[t('entry.title'), t('reason'), t('audit.who'), t('audit.time'), t('actions')]} rows={items}
       key={(c) => c.entry_id} none={t('canaries.none')}>
       {#snippet row(c)}
-        <th scope="row"><span class="id">{c.entry_id}</span></th>
+        <th scope="row"><code class="id">{c.entry_id}</code></th>
         <td><bdi>{c.reason}</bdi></td>
         <td>{c.by_name ?? c.by}</td>
         <td>{moment(c.at)}</td>

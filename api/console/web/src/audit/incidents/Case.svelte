@@ -2,8 +2,7 @@
   import { onMount, untrack } from 'svelte'
   import Candidate from '../../lead/Candidate.svelte'
   import { date, moment, t as common } from '../../lib/words.svelte'
-  import { answer, api, Fault, Form, Input, type Schemas, Sending, t, Tag } from '../../office/kit'
-  import { once } from '../../office/once.svelte'
+  import { answer, api, Fault, Form, Input, keepTyped, type Schemas, Sending, t, Tag } from '../../office/kit'
 
   /** One incident or request: what was done, and what comes next. */
   type Props = { one: Schemas['Case']; write: boolean; changed: () => Promise<void>; close: () => void }
@@ -15,7 +14,7 @@
   const incident = $derived(c.kind === 'incident')
   const acts = $derived<Schemas['CaseAct'][]>(incident ? ['note', 'measure', 'notified', 'harmless', 'subjects_told', 'closed'] : ['note', 'answered', 'extended', 'closed'])
   let act = $state('note')
-  if (once.step.of !== untrack(() => c.id)) once.step = { of: untrack(() => c.id), text: '' }
+  const typed = keepTyped(untrack(() => `step/${c.id}`), () => ({ text: '' }))
   let reply = $state('restricted')
   let isMarked = $state(false)
   const canTakeBack = $derived(['notified', 'harmless', 'answered'].includes(act) && c.steps.some((s) => s.act === act))
@@ -25,7 +24,7 @@
 
   async function add() {
     const body = {
-      act: act as Schemas['CaseAct'], text: once.step.text.trim(), in_error: inError || undefined,
+      act: act as Schemas['CaseAct'], text: typed.text.trim(), in_error: inError || undefined,
       ...(act === 'answered' && !inError && { reply: reply as Schemas['CaseReply'] }),
       ...(act === 'extended' && { due: `${due}T00:00:00Z` }),
     }
@@ -34,7 +33,7 @@
       return incident ? answer(api.POST('/v1/incidents/{case}/steps', about)) : answer(api.POST('/v1/subject-requests/{case}/steps', about))
     })
     if (!got) return
-    once.step.text = ''
+    typed.text = ''
     isMarked = false
     void changed()
   }
@@ -77,7 +76,7 @@
       {#if canTakeBack}<label class="check"><input type="checkbox" bind:checked={isMarked} /> {t('cases.in_error')}</label>{/if}
       {#if act === 'answered'}<Input label={t('cases.reply')} at="/reply" bind:value={reply} options={[['restricted', t('reply.restricted')], ['disclosed', t('reply.disclosed')]]} hint={t('cases.reply.hint')} />{/if}
       {#if act === 'extended'}<Input label={t('cases.due')} at="/due" type="date" bind:value={due} />{/if}
-      <Input label={t('cases.text')} at="/text" rows={3} bind:value={once.step.text} maxlength={4000} />
+      <Input label={t('cases.text')} at="/text" rows={3} bind:value={typed.text} maxlength={4000} />
     </Form>
   {:else}<div class="does"><button type="button" class="main" onclick={() => dialog.close()}>{t('close')}</button></div>{/if}
 </dialog>

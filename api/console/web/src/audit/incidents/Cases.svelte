@@ -29,7 +29,7 @@
         {const left = $derived(Date.parse(c.due) - session.now)}
         <th scope="row" class="short"><button type="button" class="quiet" onclick={() => (open = c.id)}>{c.id}</button></th>
         <td>
-          <bdi>{c.watch ? word('watch', c.watch.split(':')[0]!, c.title) : c.title}</bdi>
+          <bdi>{c.watch ? word('watch', `noticed_${c.watch.split(':')[0]}`, c.title) : c.title}</bdi>
           {#if c.watch}<span class="note">{t('cases.noticed')}</span>{/if}
           {#if c.edge_post}<span class="note">{t('cases.edge_post', { name: c.edge_post })}</span>{/if}
         </td>

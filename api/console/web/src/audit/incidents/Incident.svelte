@@ -1,11 +1,10 @@
 <script lang="ts">
-  import { Act, answer, api, Input, t } from '../../office/kit'
-  import { once, over } from '../../office/once.svelte'
+  import { Act, answer, api, clearTyped, Input, keepTyped, t } from '../../office/kit'
 
   let { done, close }: { done: () => Promise<void>; close: () => void } = $props()
   // As the field wants it: by this device's clock, without its zone.
   const here = new Date(Date.now() - new Date().getTimezoneOffset() * 60_000).toISOString().slice(0, 16)
-  const typed = once.incident
+  const typed = keepTyped('incident', () => ({ title: '', known: '', text: '' }))
   typed.known ||= here
 
   const body = $derived({
@@ -13,7 +12,7 @@
   })
 </script>
 
-<Act label={t('incidents.add')} go={t('edit.save')} {body} {done} close={() => (over('incident'), close())}
+<Act label={t('incidents.add')} go={t('edit.save')} {body} {done} close={() => (clearTyped(typed), close())}
   send={({ header, signal }) => answer(api.POST('/v1/incidents', { params: { header }, body, signal }))}>
   <Input label={t('incident.what')} at="/title" bind:value={typed.title} maxlength={200} hint={t('incident.what.hint')} />
   <Input label={t('incident.known')} at="/known_at" type="datetime-local" bind:value={typed.known} hint={t('incident.known.hint')} />

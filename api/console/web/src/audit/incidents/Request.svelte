@@ -1,11 +1,11 @@
 <script lang="ts">
-  import { answer, api, Ask, Input, Sending, t } from '../../office/kit'
-  import { once, over } from '../../office/once.svelte'
+  import { answer, api, Ask, clearTyped, Input, keepTyped, Sending, t } from '../../office/kit'
   import { TypedValues } from '../../office/typed'
 
   let { done, close }: { done: () => Promise<void>; close: () => void } = $props()
   const sending = new Sending()
-  const typed = once.request
+  const typed = keepTyped('request', () =>
+    ({ kind: 'access', title: '', received: '', name: '', birth: '', number: '', contact: '', proof: '' }))
   const values = new TypedValues()
   typed.received ||= new Date().toISOString().slice(0, 10)
 
@@ -30,7 +30,7 @@
   }
 </script>
 
-<Ask title={t('requests.add')} go={t('edit.save')} {sending} submit={add} close={() => (over('request'), close())}>
+<Ask title={t('requests.add')} go={t('edit.save')} {sending} submit={add} close={() => (clearTyped(typed), close())}>
   <Input label={t('request.kind')} at="/kind" bind:value={typed.kind} options={[['access', t('request.access')], ['rectification', t('request.rectification')]]} />
   <div class="grid">
     <Input label={t('request.title')} at="/title" bind:value={typed.title} maxlength={200} hint={t('request.title.hint')} />

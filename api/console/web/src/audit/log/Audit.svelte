@@ -67,7 +67,8 @@
 </div>
 
 <style>
-  .choices { max-height: 40vh; padding: .3rem; overflow-y: auto; }
+  .grid { --column: 8rem; }
+  .choices { display: grid; max-height: 40vh; padding: .3rem; overflow-y: auto; }
   @media (min-width: 75rem) {
     .inquiry { display: grid; grid-template-columns: 22rem minmax(0, 1fr); gap: var(--pad); align-items: start; --room: 60vh; }
   }

@@ -1,20 +1,20 @@
 <!-- Asks for whom and why a signed file is written, saves it, and says what it lacks. -->
 <script lang="ts">
-  import type { Snippet } from 'svelte'
-  import { answer, Form, Input, Note, type Schemas, Sending, t } from '../../office/kit'
+  import { type Snippet, untrack } from 'svelte'
+  import { answer, Form, Input, keepTyped, Note, type Schemas, Sending, t } from '../../office/kit'
   import Gaps from './Gaps.svelte'
   import { save } from './save'
 
   type Ask = (why: { recipient: string; reason: string }, signal: AbortSignal) => Parameters<typeof answer>[0]
-  let { name, help, go, ask, children }: { name: string; help: string; go: string; ask: Ask; children: Snippet } = $props()
+  type Props = { form: string; name: string; help: string; go: string; ask: Ask; children: Snippet }
+  let { form, name, help, go, ask, children }: Props = $props()
   const sending = new Sending()
-  let recipient = $state('')
-  let reason = $state('')
+  const typed = keepTyped(untrack(() => form), () => ({ recipient: '', reason: '' }))
   let written = $state('')
   let gaps = $state<Schemas['AuditGap'][]>([])
 
   async function fetchFile(_: string, signal: AbortSignal) {
-    const call = ask({ recipient: recipient.trim(), reason: reason.trim() }, signal)
+    const call = ask({ recipient: typed.recipient.trim(), reason: typed.reason.trim() }, signal)
     return { file: (await answer(call)) as Blob, lacking: (await call).response.headers.get('X-Vigie-Incomplete') ?? '' }
   }
 
@@ -30,9 +30,10 @@
   <p>{help}</p>
   <Form {sending} {go} submit={write} label={go}>
     {@render children()}
-    <div class="halves">
-      <Input label={t('dossier.recipient')} at="/recipient" bind:value={recipient} maxlength={200} hint={t('dossier.recipient.hint')} />
-      <Input label={t('reason')} at="/reason" bind:value={reason} maxlength={300} hint={t('dossier.reason.hint')} />
+    <div class="grid">
+      <Input label={t('dossier.recipient')} at="/recipient" bind:value={typed.recipient} maxlength={200}
+        hint={t('dossier.recipient.hint')} />
+      <Input label={t('reason')} at="/reason" bind:value={typed.reason} maxlength={300} hint={t('dossier.reason.hint')} />
     </div>
   </Form>
   <Gaps {gaps} isFile />

@@ -52,7 +52,8 @@
       <td>
         {word('operation', e.operation, t(`audit.kind.${e.kind}`))}
         {#if e.outcome !== 'ok'}<Tag tone="warn">{t('trail.refused')}</Tag>{/if}
-        <span class="note"><bdi>{e.reason}</bdi></span>
+        <!-- What a server notes by itself is in English, and stays among the event's details. -->
+        {#if e.role !== 'node' && e.kind !== 'alert'}<span class="note"><bdi>{e.reason}</bdi></span>{/if}
         {#if e.refreshed_at}<span class="note">{t('trail.refreshes', { n: e.refreshes ?? 0, at: moment(e.refreshed_at) })}</span>{/if}
       </td>
       <td><bdi>{describeSubject(e)}</bdi> <span class="note"><bdi>{e.case_reference}</bdi></span></td>

@@ -57,7 +57,8 @@ export default {
   'obstacle.another_history': 'Outra pessoa tem uma chave em linha deste país. Revogue-a: «vigie country --help».',
   'obstacle.lost_history': 'O parceiro recebeu o que este país entretanto perdeu. Veja «vigie partner status».',
   'obstacle.no_address': 'O nosso cartão não tem endereço. Junte um e reenvie o cartão, ou envie um ficheiro por estafeta.',
-  'obstacle.no_listener': 'Este servidor não escuta os parceiros. Mande definir listen.partners nos servidores indicados no cartão e reinicie-os.',
+  'obstacle.no_listener':
+    'Este servidor não escuta os parceiros. Mande definir listen.partners nos servidores indicados no cartão e reinicie-os.',
   'obstacle.never_fetched': 'O parceiro ainda não pediu a lista. Já juntou o cartão deste país? A firewall deixa-o passar?',
   'obstacle.not_fetching': 'O parceiro não confirmou alterações com mais de uma hora. Telefone-lhe, ou envie um ficheiro por estafeta.',
   'obstacle.no_policy': 'Não lhe foi concedida nenhuma partilha. Altere «O que recebe».',

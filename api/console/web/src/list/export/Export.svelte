@@ -1,6 +1,8 @@
 <script lang="ts">
   import { onDestroy } from 'svelte'
-  import { answer, api, Fault, Form, Input, lang, Note, type Schemas, Sending, t, Unreachable } from '../../office/kit'
+  import {
+    answer, api, clearTyped, Fault, Form, Input, keepTyped, lang, Note, type Schemas, Sending, t, Unreachable,
+  } from '../../office/kit'
   import { save } from '../../audit/log/save'
 
   type Request = Schemas['ListExport']
@@ -14,7 +16,7 @@
   let format = $state<Request['format']>('xlsx')
   let photos = $state(false)
   let key = $state('')
-  let reason = $state('')
+  const typed = keepTyped('export', () => ({ reason: '' }))
   let written = $state('')
   let broken = $state(false)
 
@@ -39,13 +41,14 @@
 
   async function writeFile() {
     written = ''
-    const body: Request = { ...filters, format, photos, reason: reason.trim(), ...(key.trim() && { encrypt_to: [key.trim()] }) }
+    const body: Request = { ...filters, format, photos, reason: typed.reason.trim(), ...(key.trim() && { encrypt_to: [key.trim()] }) }
     if (!body.review_sheet && (format === 'xlsx' || format === 'csv')) body.clerk_sheet = lang()
     const name = `vigie-${new Date().toISOString().slice(0, 10)}.${photos ? 'zip' : format}${body.encrypt_to ? '.age' : ''}`
     const file = await sending.run(body, () => download(body))
     broken = file === null
     if (!file) return
     save(file, (written = name))
+    clearTyped(typed)
     done()
   }
 </script>
@@ -53,19 +56,15 @@
 <section class="panel" {@attach (panel) => panel.scrollIntoView({ block: 'nearest' })}>
   <h2>{t('export.title')}</h2>
   {#await countEntries(filters) then n}<p role="status"><strong>{t('export.count', { n })}</strong></p>{:catch e}<Fault of={e} />{/await}
+  {#if !filters.review_sheet && Object.keys(filters).length}<Note>{t('export.filtered')}</Note>{/if}
   {#if !filters.review_sheet}<p>{t('export.help')} {t('export.ended')}</p>{/if}
-  <Form {sending} go={t('export.go')} submit={writeFile} cancel={close} label={t('export.title')}>
-    <Input
-      label={t('export.format')}
-      at="/format"
-      bind:value={format as string}
-      options={formats.map((f) => [f, t(`export.format.${f}`)])}
-    />
+  <Form {sending} go={t('export.go')} submit={writeFile} cancel={() => (clearTyped(typed), close())} label={t('export.title')}>
+    <Input label={t('export.format')} at="/format" bind:value={format} options={formats.map((f) => [f, t(`export.format.${f}`)])} />
     {#if !filters.review_sheet}
       <label class="check"><input type="checkbox" bind:checked={photos} /> {t('export.photos')}</label>
       <Input label={t('export.key')} at="/encrypt_to/0" bind:value={key} maxlength={200} hint={t('export.key.hint')} />
     {/if}
-    <Input label={t('export.reason')} at="/reason" bind:value={reason} maxlength={300} />
+    <Input label={t('export.reason')} at="/reason" bind:value={typed.reason} maxlength={300} />
   </Form>
   {#if written}<Note tone="good" role="status">{t('export.written', { name: written })}</Note>{/if}
   {#if broken}<Note role="alert">{t('export.broken')}</Note>{/if}

@@ -1,8 +1,10 @@
 <!-- One act on the list's selection: its form, and then its preview. -->
 <script lang="ts">
-  import { Form, Head, Input, Option, type Schemas, Sending, t, to } from '../../office/kit'
+  import { untrack } from 'svelte'
+  import { clearTyped, Form, Head, Input, keepTyped, Option, type Schemas, Sending, t, to } from '../../office/kit'
   import { TypedValues } from '../../office/typed'
   import { instant, through } from '../../person/form/draft.svelte'
+  import NoPartner from '../../person/NoPartner.svelte'
   import { listWarrants, type Selection } from '../list'
   import { type Act, SetChange } from './change.svelte'
   import Preview from './Preview.svelte'
@@ -10,7 +12,8 @@
   let { act, selection }: { act: Act; selection: Selection } = $props()
   const { filter, persons } = $derived(selection)
   const kinds = ['executed', 'lifted', 'mistaken', 'expired'] as const
-  const form = $state({ add: '', remove: '', review: '', assessment: '', kind: '', end: '', reason: '' })
+  const form = keepTyped(untrack(() => JSON.stringify([act, filter, persons?.map(({ id }) => id)])), () =>
+    ({ add: '', remove: '', review: '', assessment: '', kind: '', end: '', reason: '' }))
   const sending = new Sending()
   const typed = new TypedValues()
   let change = $state.raw<SetChange | null>(null)
@@ -18,6 +21,7 @@
   let previewed = $state('')
   const current = $derived(change && (previewed === JSON.stringify(form) || change.phase !== 'previewed') ? change : null)
   const isWritten = $derived(change?.phase === 'written' || change?.phase === 'undone')
+  $effect(() => void (isWritten && clearTyped(form)))
   const title = $derived(t(act === 'share' ? 'many.title' : `many.${act}.title`))
   const warrants = $derived(persons && (act === 'undo' ? persons.flatMap(({ own }) => own) : listWarrants(persons, act === 'relist')))
 
@@ -60,6 +64,7 @@
           <Input label={t('many.remove')} at="/remove_releasable_to" bind:value={form.remove} maxlength={400} />
           <Input label={t('many.review')} at="/review_by" type="date" bind:value={form.review} />
         </div>
+        <NoPartner codes={typed.get('countries', form.add).countries ?? []} />
         {#if form.review}
           <Input label={t('many.assessment')} at="/extension_assessment" bind:value={form.assessment} rows={2} maxlength={500}
             hint={t('many.assessment.hint')} />

@@ -1,13 +1,14 @@
 <script lang="ts">
   import { onMount } from 'svelte'
   import {
-    answer, api, colon, Form, Head, Input, knowPeople, moment, Reading, type Schemas, Sending, session, Shown, t, Table, Tag, to, who,
+    answer, api, colon, Form, Head, Input, keepTyped, knowPeople, moment, Reading, type Schemas, Sending, session, Shown, t, Table, Tag, to,
+    who,
   } from '../../office/kit'
   import Propose from './Propose.svelte'
   import Review from './Review.svelte'
 
   /** Which spellings are one name, and what people want to change about that. */
-  let spelling = $state('')
+  const typed = keepTyped('spelling', () => ({ spelling: '' }))
   let asked = $state('')
   let proposing = $state(false)
   let reviewing = $state(0)
@@ -19,7 +20,7 @@
     void changes.look()
   })
   function search() {
-    asked = spelling.trim()
+    asked = typed.spelling.trim()
     if (asked) void families.look()
   }
   const about = (c: Schemas['FamilyChange']) => (c.kind === 'withdraw' ? t('family.back', { n: c.change ?? 0 }) : (c.spellings ?? []).join(', '))
@@ -30,7 +31,9 @@
 </Head>
 <p>{t('families.help')}</p>
 <section class="panel">
-  <Form sending={form} go={t('family.search')} submit={search} label={t('family.search')}><Input label={t('family.spelling')} at="/spelling" bind:value={spelling} maxlength={40} spellcheck="false" /></Form>
+  <Form sending={form} go={t('family.search')} submit={search} label={t('family.search')}>
+    <Input label={t('family.spelling')} at="/spelling" bind:value={typed.spelling} maxlength={40} spellcheck="false" />
+  </Form>
   {#if asked}
     <Shown of={families}>
       {#snippet children(l)}

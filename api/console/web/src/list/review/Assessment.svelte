@@ -1,6 +1,6 @@
 <script lang="ts">
   import { untrack } from 'svelte'
-  import { advice, answer, api, Form, Input, Note, Refused, type Schemas, Sending, t, to } from '../../office/kit'
+  import { advice, answer, api, clearTyped, Form, Input, keepTyped, Note, Refused, type Schemas, Sending, t, to } from '../../office/kit'
   import End from '../../person/ending/End.svelte'
   import Facts from '../../person/Facts.svelte'
   import { nameEntry } from '../../person/told'
@@ -21,12 +21,12 @@
   }
   let { entry, due, given, advance, reread }: Props = $props()
   const sending = new Sending()
-  const dates = $state(untrack(() => proposeDates(entry)))
-  let assessment = $state('')
+  const typed = untrack(() => keepTyped(`review/${entry.id}/${entry.review_by}`, () => ({ ...proposeDates(entry), assessment: '' })))
+  const { assessment } = $derived(typed)
   let isEnding = $state(false)
 
   async function keep() {
-    if (dates.review <= entry.review_by.slice(0, 10) && dates.end <= entry.expires_at.slice(0, 10)) {
+    if (typed.review <= entry.review_by.slice(0, 10) && typed.end <= entry.expires_at.slice(0, 10)) {
       sending.problem = t('due.later')
       return
     }
@@ -35,17 +35,19 @@
       return
     }
     const body = {
-      review_by: instant(dates.review, entry.review_by),
-      expires_at: through(dates.end, entry.expires_at),
+      review_by: instant(typed.review, entry.review_by),
+      expires_at: through(typed.end, entry.expires_at),
       extension_assessment: assessment.trim(),
     }
     const { id, revision } = entry
     const written = await sending.run([body, revision], (key, signal) => answer(api.PATCH('/v1/entries/{entry}', {
       params: { path: { entry: id }, header: { 'If-Match': `"${revision}"`, 'Idempotency-Key': key } }, body, signal,
     })))
-    if (written) given.push(body.extension_assessment)
-    if (written) advance('kept', written)
-    else if (sending.problem instanceof Refused && sending.problem.problem.code === 'revision_conflict') reread()
+    if (written) {
+      given.push(body.extension_assessment)
+      clearTyped(typed)
+      advance('kept', written)
+    } else if (sending.problem instanceof Refused && sending.problem.problem.code === 'revision_conflict') reread()
   }
 
   /** Puts the cursor into the assessment, from which two keys lead on. A tablet's keyboard would cover the entry, so it stays down. */
@@ -80,10 +82,11 @@
   </section>
   <section class="panel" {@attach takeKeys}>
     <Form {sending} go={t('due.keep')} submit={keep}>
-      <Input label={t('due.assessment')} at="/extension_assessment" rows={3} bind:value={assessment} maxlength={500} hint={t('due.hint')} />
+      <Input label={t('due.assessment')} at="/extension_assessment" rows={3} bind:value={typed.assessment} maxlength={500}
+        hint={t('due.hint')} />
       <div class="grid">
-        <Input label={t('due.review')} at="/review_by" type="date" bind:value={dates.review} />
-        <Input label={t('due.end')} at="/expires_at" type="date" bind:value={dates.end} />
+        <Input label={t('due.review')} at="/review_by" type="date" bind:value={typed.review} />
+        <Input label={t('due.end')} at="/expires_at" type="date" bind:value={typed.end} />
       </div>
       {#snippet buttons()}
         <button type="button" disabled={sending.busy} onclick={() => (isEnding = true)}>{t('entry.withdraw')}</button>

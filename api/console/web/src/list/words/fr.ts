@@ -147,7 +147,8 @@ export default {
   'provisional.discard': 'Écarter',
   'provisional.discard.of': 'Écarter {name}',
   'provisional.discard.help': 'Elle n’est plus cherchée, et s’efface de ce serveur.',
-  'provisional.apart': 'Ce poste est sans liaison. La fiche vaudra ici seulement, trois jours au plus, jusqu’à ce qu’un administrateur l’accepte.',
+  'provisional.apart':
+    'Ce poste est sans liaison. La fiche vaudra ici seulement, trois jours au plus, jusqu’à ce qu’un administrateur l’accepte.',
   'provisional.save': 'Chercher à ce poste seul',
   'families.title': 'Orthographes des noms',
   'families.help': 'Diallo, Jallow et Djaló sont un seul nom. Un administrateur propose, un autre accepte.',

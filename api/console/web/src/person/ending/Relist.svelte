@@ -25,6 +25,8 @@
 <Ask title={t(`${act}.title`)} go={t(`${act}.go`)} {sending} submit={relist} {close} reason={t('reason')} hint={t('reason.hint')}>
   <p><strong><bdi>{entry.names[0]?.full}</bdi></strong></p>
   <p>{t(`${act}.help`)}</p>
-  <Input label={t('due.review')} at="/review_by" type="date" bind:value={dates.review} />
-  <Input label={t('due.end')} at="/expires_at" type="date" bind:value={dates.end} />
+  <div class="grid">
+    <Input label={t('due.review')} at="/review_by" type="date" bind:value={dates.review} />
+    <Input label={t('due.end')} at="/expires_at" type="date" bind:value={dates.end} />
+  </div>
 </Ask>

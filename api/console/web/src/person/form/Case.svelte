@@ -7,25 +7,26 @@
   let { draft, isShort }: { draft: Draft; isShort: boolean } = $props()
 </script>
 
-<Input label={t('column.category')} at="/category" required bind:value={draft.category} options={listCategories()} />
-<Input label={t('entry.action')} at="/action" required bind:value={draft.action} options={[['', t('choose')], ...listActions()]} />
-<fieldset>
-  <legend>{t('column.warnings')}</legend>
-  <div class="checks">
-    <Ticks all={safetyWarnings} name={(warning) => t(`entry.warning.${warning}`)} bind:ticked={draft.warnings} />
-  </div>
-</fieldset>
-<Input label={t('column.contact')} at="/contact" bind:value={draft.contact} maxlength={200} hint={t('edit.contact.hint')} />
-<Input label={t('column.offence')} at="/offence" required bind:value={draft.offence} maxlength={4000} />
-<Input label={t('column.legal_basis')} at="/legal_basis" required bind:value={draft.basis} maxlength={4000} hint={t('edit.basis.hint')} />
-<Input label={t('column.case_reference')} at="/case_reference" required bind:value={draft.reference} maxlength={200} />
 <div class="grid">
+  <Input label={t('column.category')} at="/category" required bind:value={draft.category}
+    options={[['', t('choose')], ...listCategories()]} />
+  <Input label={t('entry.action')} at="/action" required bind:value={draft.action} options={[['', t('choose')], ...listActions()]} />
+  <Input label={t('column.offence')} at="/offence" required bind:value={draft.offence} maxlength={4000} />
+  <Input label={t('column.case_reference')} at="/case_reference" required bind:value={draft.reference} maxlength={200} />
+  <Input label={t('column.legal_basis')} at="/legal_basis" required bind:value={draft.basis} maxlength={4000} hint={t('edit.basis.hint')} />
+  <Input label={t('column.contact')} at="/contact" bind:value={draft.contact} maxlength={200} hint={t('edit.contact.hint')} />
   <Input label={t('entry.issued')} at="/issued" required bind:value={draft.issued} maxlength={100} />
   <Input label={t('column.review_by')} at="/review_by" required bind:value={draft.review} maxlength={100}
     onchange={() => draft.typed.readAhead('future_day', draft.review)} />
   <Input label={t('entry.expires')} at="/expires_at" required bind:value={draft.expires} maxlength={100}
     onchange={() => draft.typed.readAhead('future_day', draft.expires)} />
 </div>
+<fieldset>
+  <legend>{t('column.warnings')}</legend>
+  <div class="checks">
+    <Ticks all={safetyWarnings} name={(warning) => t(`entry.warning.${warning}`)} bind:ticked={draft.warnings} />
+  </div>
+</fieldset>
 {#if !isShort}
   <Input label={t('column.caveats')} at="/caveats" rows={2} bind:value={draft.caveats} hint={t('edit.caveats.hint')} />
   <Input label={t('entry.facts')} at="/facts" rows={3} bind:value={draft.facts} maxlength={4000} hint={t('edit.facts.hint')} />

@@ -3,6 +3,7 @@
   import { untrack } from 'svelte'
   import { country, Input, session, t } from '../../office/kit'
   import Ticks from '../../ui/Ticks.svelte'
+  import NoPartner from '../NoPartner.svelte'
   import type { Draft } from './draft.svelte'
 
   let { draft }: { draft: Draft } = $props()
@@ -20,4 +21,5 @@
   </fieldset>
 {/if}
 <Input label={t(offered.length ? 'edit.countries' : 'column.releasable_to')} at="/releasable_to" bind:value={draft.moreCountries}
-  maxlength={400} hint={t('edit.releasable.hint')} />
+  maxlength={400} hint={t('edit.releasable.hint')} onchange={() => draft.typed.readAhead('countries', draft.moreCountries)} />
+<NoPartner codes={draft.input.releasable_to ?? []} />

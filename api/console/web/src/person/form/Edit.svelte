@@ -181,16 +181,16 @@
       </Card>
     {:else}
       <div class="halves">
+        <Card title={t('edit.person')}><Person {draft} /><Documents {draft} /><Objects {draft} /></Card>
         <div>
-          <Card title={t('edit.person')}><Person {draft} /><Documents {draft} /><Objects {draft} /></Card>
           <section class="panel" aria-labelledby="photos">
             <h2 id="photos">{t('group.photo')} <span class="note">{t('edit.photos.hint')}</span></h2>
             <Portraits all={draft.portraits} change={(all) => (draft.portraits = all)} />
             {#if !ready}<p class="wrong">{t('edit.photos.refused')}</p>{/if}
           </section>
+          <!-- A provisional entry has no page on which to complete it. -->
+          <Card title={t('edit.case')}><Case {draft} isShort={!apart} /></Card>
         </div>
-        <!-- A provisional entry has no page on which to complete it. -->
-        <Card title={t('edit.case')}><Case {draft} isShort={!apart} /></Card>
       </div>
     {/if}
     {#if other && other !== draft.samePersonAs && draft.distinct.every((d) => d.entry !== other)}

@@ -12,17 +12,21 @@
 {#each all as one, i (one)}
   {#if i >= from}
     <div role="group" aria-label={name(i + 1)}>
+      <div class="heading">
+        <span class="note">{name(i + 1)}</span>
+        <button type="button" class="quiet" aria-label="{t('photo.remove')} · {name(i + 1)}" onclick={() => all.splice(i, 1)}>
+          <Icon of={X} />
+        </button>
+      </div>
       <div class="grid">{@render item(one, i)}</div>
-      <button type="button" class="quiet" aria-label="{t('photo.remove')} · {name(i + 1)}" onclick={() => all.splice(i, 1)}>
-        <Icon of={X} />
-      </button>
     </div>
   {/if}
 {/each}
 <p><button type="button" class="quiet" onclick={() => all.push(make())}><Icon of={Plus} />{more}</button></p>
 
 <style>
-  [role='group'] { display: grid; grid-template-columns: 1fr auto; align-items: start; border-top: 1px solid var(--rule); }
-  [role='group'] button { min-width: 48px; margin-top: 2rem; }
-  p { margin: 0; }
+  [role='group'] { border-top: 1px solid var(--rule); }
+  [role='group'] button { min-width: 48px; }
+  p { margin: calc(-1 * var(--gap)) 0 var(--gap) calc(-1 * var(--gap)); }
+  p button { text-align: start; }
 </style>

@@ -34,8 +34,6 @@
 <div class="grid">
   <Input label={t('column.father')} at="/parents/father" bind:value={draft.father} maxlength={200} spellcheck="false" />
   <Input label={t('column.mother')} at="/parents/mother" bind:value={draft.mother} maxlength={200} spellcheck="false" />
-</div>
-<div class="grid">
   <Input label={t('papers.sex')} at="/sex" bind:value={draft.sex} options={[['', t('unknown')], ...listSexes()]} />
   <Input label={t('column.nationalities')} at="/nationalities" bind:value={draft.nationalities} maxlength={400} />
 </div>

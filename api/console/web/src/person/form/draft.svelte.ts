@@ -50,7 +50,7 @@ export class Draft {
   documents = $state<ReturnType<typeof makeDocument>[]>([])
   objects = $state<Schemas['LinkedObject'][]>([])
   portraits = $state.raw<Portrait[]>([])
-  category = $state('smuggler')
+  category = $state('')
   action = $state('')
   warnings = $state<Schemas['SafetyWarning'][]>([])
   contact = $state('')

@@ -130,7 +130,8 @@ export default {
   'fault.duplicate_face': 'A ficha já tem esta foto.',
   'fault.entry_too_large': 'A ficha é demasiado longa.',
   'fault.body_too_large': 'O envio é demasiado grande. Adicione menos fotos de cada vez.',
-  'fault.file_not_taken': 'A foto não chegou a um número suficiente de servidores e nada foi alterado. Tente de novo quando a ligação voltar.',
+  'fault.file_not_taken':
+    'A foto não chegou a um número suficiente de servidores e nada foi alterado. Tente de novo quando a ligação voltar.',
   'fault.face_engine_absent': 'Este servidor não processa fotos. Use a consola de outro servidor.',
   'fault.face_search_off': 'A pesquisa por rosto está suspensa.',
   'fault.text_index_building': 'Este servidor ainda está a indexar as fichas. Pesquise por nome ou tente dentro de alguns minutos.',

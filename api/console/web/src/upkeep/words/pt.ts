@@ -52,7 +52,8 @@ export default {
   'theft.changed': 'Criados ou alterados desde o roubo; verifique o histórico: {subject}.',
   'recovery.title': 'Recuperação: falta fazer',
   'recovery.go': 'Confirmar a recuperação',
-  'recovery.went_back': 'Este servidor recuou no tempo, como {subject} provou. Se ninguém repôs um instantâneo, as suas chaves foram roubadas.',
+  'recovery.went_back':
+    'Este servidor recuou no tempo, como {subject} provou. Se ninguém repôs um instantâneo, as suas chaves foram roubadas.',
   'recovery.access': 'Estas contas e chaves aguardam. Bloqueie primeiro as que tinham sido excluídas e deixe entrar as outras: {subject}.',
   'recovery.accounts': 'Estas contas estão ativas, com as palavras-passe antigas. Desative as que tinham sido excluídas: {subject}.',
   'recovery.keys': 'Destas chaves de API, revogue as que tinham sido revogadas: {subject}.',
@@ -128,13 +129,15 @@ export default {
   'cluster.version': 'Versão',
   'cluster.partners': 'Listas recebidas dos parceiros',
   'cluster.diverged': 'Há servidores que não têm a mesma lista. Chame o serviço informático: «vigie status» diz quais.',
-  'cluster.clock': 'O relógio deste servidor está errado e está a ser ignorado. Chame o serviço informático: «vigie status» diz o que fazer.',
+  'cluster.clock':
+    'O relógio deste servidor está errado e está a ser ignorado. Chame o serviço informático: «vigie status» diz o que fazer.',
   'text.building': 'em preparação',
   'text.ready': 'pronta',
   'text.refreshing': 'pronta, em otimização',
   'quorum.good': 'Servidores votantes ligados: {answering} de {voters}. É possível guardar alterações, mesmo que um pare.',
   'quorum.edge': 'Servidores votantes ligados: {answering} de {voters}. É possível guardar alterações, mas não se um deles parar.',
-  'quorum.lost': 'Servidores votantes ligados: {answering} de {voters}. Não é possível guardar alterações. Os postos continuam a pesquisar.',
+  'quorum.lost':
+    'Servidores votantes ligados: {answering} de {voters}. Não é possível guardar alterações. Os postos continuam a pesquisar.',
   'disk.healthy': 'Bom',
   'disk.slow': 'Lento',
   'disk.full': 'Cheio',
