@@ -87,7 +87,7 @@ async function staffCrossing(at, name) {
 
 /** Takes a face from its lead to the printed page at a crossing whose link is down. */
 async function finishCaseAlone({ at, name, desk, office }, person) {
-  await desk.getByText('Coupé du réseau depuis').waitFor()
+  await desk.getByText('Sans liaison depuis').waitFor()
   await desk.setInputFiles('input[type=file]', person.portrait)
   await press(desk, fr.search)
   await desk.getByRole('heading', { name: fr.lead }).waitFor()

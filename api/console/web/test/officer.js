@@ -404,7 +404,7 @@ test('a locked screen opens by its own password alone, also at a post that is cu
     await page.getByRole('button', { name: 'Déverrouiller' }).click()
   }
   await world.cluster.stop(1)
-  await page.getByText('Coupé du réseau depuis').waitFor()
+  await page.getByText('Sans liaison depuis').waitFor()
   await shot(page, 'cut')
   await menu('Verrouiller l’écran', 'Écran verrouillé')
   await accessible(page, 'locked')
@@ -442,7 +442,7 @@ test('at a post that is cut off the next officer signs in where the last one lef
     await page.getByRole('button', { name: 'Se déconnecter' }).click()
   }
   await world.cluster.stop(1)
-  await page.getByText('Coupé du réseau depuis').waitFor()
+  await page.getByText('Sans liaison depuis').waitFor()
   // A node that ends no session now.
   await page.route('**/v1/sessions/current', (route) => route.fulfill({ status: 503, contentType: 'application/problem+json', headers: { 'Cache-Control': 'no-store' }, body: JSON.stringify({ status: 503, code: 'no_leader' }) }), { times: 1 })
   await leave()

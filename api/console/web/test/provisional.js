@@ -12,7 +12,7 @@ test('a post that is cut off shows its own copy, keeps a new entry to itself, an
   const { page, context } = await admin('Personnes')
   await world.cluster.stop(1)
   try {
-    await page.getByText('Coupé du réseau depuis').waitFor()
+    await page.getByText('Sans liaison depuis').waitFor()
     await page.getByRole('link', { name: 'Nouvelle fiche' }).click()
     await page.getByText('La fiche vaudra ici seulement').waitFor()
     await describe(page, 'Boubacar TRAORÉ')

@@ -191,7 +191,7 @@ test('three travellers each come to the right end at a post that is cut off', as
     assert.ok((await office.request.post(`${world.url}/v1/adjudications/${id}/follow-ups`, request)).ok())
   }
   await cluster.stop(1)
-  for (const { page } of seats) await page.getByText('Coupé du réseau').waitFor()
+  for (const { page } of seats) await page.getByText('Sans liaison depuis').waitFor()
   await finishThreeStops(true)
 })
 

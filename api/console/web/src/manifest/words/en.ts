@@ -56,7 +56,7 @@ export default {
   'manifest.field.expiry': 'expiry date',
   'manifest.papers': 'Only names, dates and documents were compared, not faces.',
   'manifest.record': 'Screened on {at} by {who}. Reference in the log: {id}',
-  'manifest.cut': 'This post was cut off from the network. Age of its list: {age}.',
+  'manifest.cut': 'This post was cut off. Age of its list: {age}.',
   'manifest.print': 'Print',
   'manifest.again': 'Screen again',
   'manifest.another': 'Another manifest',

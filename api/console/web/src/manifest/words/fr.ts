@@ -57,7 +57,7 @@ export default {
   'manifest.field.expiry': 'date d’expiration',
   'manifest.papers': 'Seuls les noms, les dates et les documents ont été comparés, pas les visages.',
   'manifest.record': 'Contrôlé le {at} par {who}. Référence dans le journal : {id}',
-  'manifest.cut': 'Ce poste était coupé du réseau. Âge de sa liste : {age}.',
+  'manifest.cut': 'Ce poste était sans liaison. Âge de sa liste : {age}.',
   'manifest.print': 'Imprimer',
   'manifest.again': 'Contrôler de nouveau',
   'manifest.another': 'Autre manifeste',

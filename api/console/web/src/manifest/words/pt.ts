@@ -57,7 +57,7 @@ export default {
   'manifest.field.expiry': 'data de validade',
   'manifest.papers': 'Só foram comparados nomes, datas e documentos, não rostos.',
   'manifest.record': 'Controlado em {at} por {who}. Referência no registo: {id}',
-  'manifest.cut': 'Este posto estava sem ligação à rede. Idade da sua lista: {age}.',
+  'manifest.cut': 'Este posto estava sem ligação. Idade da sua lista: {age}.',
   'manifest.print': 'Imprimir',
   'manifest.again': 'Controlar de novo',
   'manifest.another': 'Outro manifesto',
