@@ -96,8 +96,9 @@ export async function accessible(page, where) {
   // A card that is still being faded in has too little contrast for a moment.
   await page.evaluate(() => Promise.allSettled(document.getAnimations().filter((a) => a.effect.getComputedTiming().endTime < Infinity).map((a) => a.finished)))
   // What a bar covers can be scrolled out from beneath it.
-  const stick = (position) =>
-    page.evaluate((p) => document.querySelectorAll('.bar, .go, .docked').forEach((e) => (e.style.position = p)), position)
+  const stick = (position) => page.evaluate((position) => {
+    for (const bar of document.querySelectorAll('.bar, .go, .docked, .stick, dialog .does')) bar.style.position = position
+  }, position)
   await stick('static')
   const found = await page.evaluate(async () => {
     // Every rule runs; resultTypes only spares axe describing the elements that pass.
