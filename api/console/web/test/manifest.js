@@ -163,7 +163,7 @@ test('another tablet finds who waits, and takes neither a second row nor another
   await world.cluster.vigie('entry', 'withdraw', id, '--reason', 'end of the test')
 })
 
-test('a row fills the desk, is not settled by another person’s passport, and is not left without a question', async () => {
+test('a row fills the desk, is not settled by another person’s passport or name, and is not left without a question', async () => {
   const { page, context, wrong } = await seated('manifest.khady')
   const warnsOfReload = () => page.evaluate(() => !dispatchEvent(new Event('beforeunload', { cancelable: true })))
   const scanPassport = (name) => scan(page, `${makeZone(name, 'U0194382').join('\n')}\n`)
@@ -183,9 +183,16 @@ test('a row fills the desk, is not settled by another person’s passport, and i
   await press(page, 'Se déconnecter')
   await press(page.getByRole('dialog').filter({ hasText: '1 voyageur du manifeste reste à traiter' }), 'Revenir')
 
-  await open(page, 'Manifeste')
-  await page.getByRole('link', { name: 'Contrôler au guichet' }).click()
-  await page.getByText('Nº 1 du manifeste').waitFor()
+  async function takeToDesk() {
+    await open(page, 'Manifeste')
+    await page.getByRole('link', { name: 'Contrôler au guichet' }).click()
+    await page.getByText('Nº 1 du manifeste').waitFor()
+  }
+  await takeToDesk()
+  await page.getByLabel('Nom et prénoms').fill('Xavier Quintrell')
+  await press(page, 'Chercher')
+  await press(page, 'Voyageur suivant')
+  await takeToDesk()
   await scanPassport('XOTAG<<BINTA')
   await press(page, 'Retour au manifeste')
   await page.getByRole('status').getByText('Plus personne à traiter').waitFor()

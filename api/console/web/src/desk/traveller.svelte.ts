@@ -17,8 +17,8 @@ export type Origin = {
   /** Says on the form which row it is. */
   readonly label: string
   fill(form: Form): void
-  /** Reports whether a document with these lines may be that traveller's. */
-  fits(zone: string): boolean
+  /** Reports whether a typed name, or a document's lines, may be that traveller's. */
+  fits(text: string): boolean
   takeAnswer(answer: Answer): void
 }
 
@@ -173,10 +173,8 @@ class Traveller {
       const body = describeForm(form, this.knownBirth, interview.unanswerable)
       const lead = await request.send(body, camera)
       if (request.isCancelled) return
-      if (this.isTypedOver) {
-        skipQuestion()
-        this.origin = undefined
-      }
+      if (this.isTypedOver) skipQuestion()
+      if (!this.origin?.fits(form.name) && !this.origin?.fits(form.zone)) this.origin = undefined
       noteQuestion(lead)
       this.answer = new Answer(lead, { request: body, photo: camera.photo, face: camera.face, portrait: camera.portrait }, form, interview)
       this.origin?.takeAnswer(this.answer)

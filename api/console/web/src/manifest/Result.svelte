@@ -21,8 +21,8 @@
     })
     if (screening.running) return lines
     if (screening.missing) return [...lines, { group: 'not_screened', text: t('manifest.summary.partial') }]
-    const group = listGroup('done').length ? 'done' : 'none'
-    return lines.length ? lines : [{ group, text: t(`manifest.summary.${group}`) }]
+    const text = listGroup('done').length ? t('manifest.summary.done') : t('lead.title', { n: 0 })
+    return lines.length ? lines : [{ group: 'done', text }]
   })
   const subject = $derived([screening.file?.name, ...(result.transport ?? []), t('manifest.travellers', { n: result.persons })])
 
@@ -85,7 +85,7 @@
     <summary>{t('manifest.columns')}</summary>
     <ul>
       {#each result.columns as { header, field }, i (i)}
-        <li><bdi>{header}</bdi>{colon()}{field ? word('manifest.field', field) : t('manifest.column.unused')}</li>
+        <li><bdi>{header}</bdi>{colon()}{field ? word('manifest.field', field, word('kind', field)) : t('manifest.column.unused')}</li>
       {/each}
     </ul>
   </details>

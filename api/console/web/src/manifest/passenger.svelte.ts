@@ -2,6 +2,7 @@ import type { Answer } from '../desk/answer.svelte'
 import { desk } from '../desk/desk.svelte'
 import type { Form } from '../desk/form.svelte'
 import type { Origin } from '../desk/traveller.svelte'
+import { isCorrection } from '../desk/typo'
 import { Check } from '../lead/check.svelte'
 import { listReferable } from '../referral/referral'
 import { isDismissal, readStage } from '../referral/standing'
@@ -13,6 +14,9 @@ export const openStates = ['refer', 'not_screened', 'need_more'] as const
 /** What a passenger needs, the most urgent first. `warned` has no lead, but a remark. */
 export const states = ['ordered', ...openStates, 'waiting', 'done', 'warned', 'none'] as const
 export type State = (typeof states)[number]
+
+/** Gives the words of a text as a document's lines spell them. */
+const spellWords = (text: string) => text.normalize('NFD').toUpperCase().replace(/[^A-Z\d\s-]/g, '').split(/[\s-]+/).filter(Boolean)
 
 /** One row of a manifest, and what has become of its traveller. It lives in memory alone. */
 export class Passenger implements Origin {
@@ -91,7 +95,8 @@ export class Passenger implements Origin {
 
   /** Reports whether a check has all the leads that the row's own search asks a verdict for. */
   isCoveredBy(check: Check) {
-    return this.row.outcome !== 'refer' || listReferable(this.screened.lead).every((id) => listReferable(check.lead).includes(id))
+    if (this.row.outcome !== 'refer') return true
+    return check.lead.outcome === 'refer' && listReferable(this.screened.lead).every((id) => listReferable(check.lead).includes(id))
   }
 
   fill(form: Form) {
@@ -102,13 +107,12 @@ export class Passenger implements Origin {
     Object.assign(form, { name, year, month, day, place: (year && birth?.place) || '', sex, nationality, number, issuer })
   }
 
-  /** A document fits by its number, or by two words of the name: one may be that of a whole family. */
-  fits(zone: string) {
+  /** A text fits by a document's number, by a mended name, or by two words of the name: one may be that of a whole family. */
+  fits(text: string) {
     const { name = '', documents = [] } = this.row.person
-    const spell = (text: string) => text.normalize('NFD').toUpperCase().replace(/[^A-Z\d\s-]/g, '').split(/[\s-]+/).filter(Boolean)
-    const words = spell(name)
-    const hasNumber = documents.some(({ number }) => zone.includes(spell(number).join('')))
-    return hasNumber || words.filter((word) => zone.includes(word)).length >= Math.min(2, words.length)
+    const [words, letters] = [spellWords(name), spellWords(text).join('')]
+    const hasNumber = documents.some(({ number }) => letters.includes(spellWords(number).join('')))
+    return hasNumber || isCorrection(name, text) || words.filter((word) => letters.includes(word)).length >= Math.min(2, words.length)
   }
 
   /** A search at the desk settles the row, but takes back no lead and no verdict: only a person does that. */

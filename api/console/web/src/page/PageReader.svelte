@@ -68,7 +68,7 @@
       <label class="button"><input type="file" class="unseen" multiple disabled={busy} onchange={pickFiles} />{t('page.file')}</label>
     </div>
   {/if}
-  {#if traveller.form.readingComing}<p role="status">{t('page.reading')}</p>{/if}
+  {#if traveller.form.readingComing}<p role="status">{t('scan.reading')}</p>{/if}
   {#if trouble}<p class="problem" role="alert"><Icon /> {t(trouble)}</p>{/if}
   <Problem of={refused} />
   {#if reading}

@@ -3,7 +3,6 @@ export default {
   'page.file': 'Open a file',
   'page.guide': 'The whole page, without glare',
   'page.take': 'Read the page',
-  'page.reading': 'Reading…',
   'page.doubts': 'Doubtful characters: touch the one that the document shows.',
   'page.doubts.both': 'Without your choice, the likeliest readings are all searched.',
   'page.place': 'Line {line}, place {place}',

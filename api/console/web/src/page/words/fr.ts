@@ -3,7 +3,6 @@ export default {
   'page.file': 'Ouvrir un fichier',
   'page.guide': 'Toute la page, sans reflet',
   'page.take': 'Lire la page',
-  'page.reading': 'Lecture en cours…',
   'page.doubts': 'Caractères douteux : touchez celui que montre le document.',
   'page.doubts.both': 'Sans votre choix, les lectures les plus probables sont toutes cherchées.',
   'page.place': 'Ligne {line}, position {place}',

@@ -3,7 +3,6 @@ export default {
   'page.file': 'Abrir um ficheiro',
   'page.guide': 'A página inteira, sem reflexos',
   'page.take': 'Ler a página',
-  'page.reading': 'A ler…',
   'page.doubts': 'Caracteres duvidosos: toque no que o documento mostra.',
   'page.doubts.both': 'Sem a sua escolha, pesquisam-se todas as leituras mais prováveis.',
   'page.place': 'Linha {line}, posição {place}',
