@@ -9,7 +9,7 @@ import { acts } from './randomacts.js'
 import { checkScreen, settle } from './randomcheck.js'
 
 const seed = Number(process.env.VIGIE_SEED ?? 1)
-const length = Number(process.env.VIGIE_ACTS ?? 90)
+const length = Number(process.env.VIGIE_ACTS ?? 150)
 const surnames = `KVORRAMBE JAXTRUPP WEXOLAR QUAZTREB VZOTHER DRAZKOVEL XERBAVIK YXTAMBEL WOJUKRI ZUVAKOR QWELIMBO VORLAXE
   XUMBERTO PLIXNOR GRUVZAK THYXEL BRAQUOZ FLUZWICK`.split(/\s+/)
 

@@ -145,17 +145,20 @@ export const acts = [
   { name: 'the link is back', weight: 0.5, when: ({ link }) => link.isCut(), run: ({ link }) => link.mend() },
   {
     name: 'another manifest is screened',
+    weight: 2,
     when: (story) => ['form', 'manifest'].includes(story.screen) && story.listed.length > 1 && !story.isFormUsed,
     run: (story) => screenManifest(story, [story.listed.pop(), { ...makeInnocent(), needsDesk: true }, story.listed.pop()]),
   },
-  {
-    name: 'the same file is chosen again',
-    weight: 3,
-    when: (story) => story.screen === 'manifest' && story.passengers.some((one) => findRecord(story, one)),
+  ...[false, true].map((isCut) => ({
+    name: `the same file is chosen again while somebody waits, ${isCut ? 'without' : 'with'} a link`,
+    weight: 6,
+    when: (story) =>
+      story.screen === 'manifest' && story.link.isCut() === isCut && story.passengers.some((one) => findRecord(story, one)?.stop?.at_post),
     run: (story) => screenManifest(story, story.passengers),
-  },
+  })),
   {
     name: 'the officer taps “Screen again”',
+    weight: 2,
     when: (story) => story.screen === 'manifest' && listOpenPassengers(story).length < story.passengers.length,
     async run({ page }) {
       await Promise.all([page.waitForResponse('**/v1/match/manifest'), press(page, 'Contrôler de nouveau')])
@@ -197,7 +200,6 @@ export const acts = [
   },
   {
     name: 'the officer returns to the desk',
-    weight: 3,
     when: (story) => story.screen === 'manifest',
     async run(story) {
       await visit(story.page, 'search')

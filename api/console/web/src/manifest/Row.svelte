@@ -27,8 +27,8 @@
 <li class="card">
   <p class="who">
     {#if address}<a href={address}><bdi>{name}</bdi></a>{:else}<strong><bdi>{name}</bdi></strong>{/if}
-    {#if ticket}<b class="ticket">№ {ticket}</b>{/if}
-    {#if state !== 'warned' && state !== 'none'}<Tag tone={looks[state][1]}>{t(`manifest.state.${state}`)}</Tag>{/if}
+    {#if ticket}<b class="ticket">№ {ticket}</b>
+    {:else if state !== 'warned' && state !== 'none'}<Tag tone={looks[state][1]}>{t(`manifest.state.${state}`)}</Tag>{/if}
   </p>
   <p class="hint">
     {[
