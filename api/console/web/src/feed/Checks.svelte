@@ -7,5 +7,5 @@
 
 <fieldset>
   <legend>{legend}</legend>
-  <Ticks {all} {name} bind:ticked />
+  <div class="checks"><Ticks {all} {name} bind:ticked /></div>
 </fieldset>

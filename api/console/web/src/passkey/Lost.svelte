@@ -11,23 +11,18 @@
   let failure = $state.raw<unknown>(null)
 
   onMount(() => look())
-  async function look() {
+  /** Reads the passkeys, once a change is done. */
+  async function look(change?: Promise<unknown>) {
     try {
+      await change
       items = (await answer(api.GET('/v1/users/{user}/passkeys', { params: { path: { user: user.id } } }))).items
       failure = null
     } catch (e) {
       failure = e
     }
   }
-  async function remove(k: Schemas['Passkey']) {
-    try {
-      await answer(api.DELETE('/v1/users/{user}/passkeys/{passkey}', { params: { path: { user: user.id, passkey: k.id } } }))
-    } catch (e) {
-      failure = e
-      return
-    }
-    await look()
-  }
+  const remove = (k: Schemas['Passkey']) =>
+    look(answer(api.DELETE('/v1/users/{user}/passkeys/{passkey}', { params: { path: { user: user.id, passkey: k.id } } })))
 </script>
 
 {#if items.length || failure}

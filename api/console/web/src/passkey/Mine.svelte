@@ -16,8 +16,10 @@
     dialog.showModal()
     void look()
   })
-  async function look(then = '') {
+  /** Reads the passkeys once a change is done, and then says so. */
+  async function look(then = '', change?: Promise<unknown>) {
     try {
+      await change
       items = (await answer(api.GET('/v1/me/passkeys'))).items
       told = then
       failure = null
@@ -25,15 +27,8 @@
       failure = e
     }
   }
-  async function remove(k: Schemas['Passkey']) {
-    try {
-      await answer(api.DELETE('/v1/me/passkeys/{passkey}', { params: { path: { passkey: k.id } } }))
-    } catch (e) {
-      failure = e
-      return
-    }
-    await look(t('passkey.removed'))
-  }
+  const remove = (k: Schemas['Passkey']) =>
+    look(t('passkey.removed'), answer(api.DELETE('/v1/me/passkeys/{passkey}', { params: { path: { passkey: k.id } } })))
 </script>
 
 <dialog bind:this={dialog} onclose={close} aria-labelledby="passkeys-title" class="own">

@@ -10,8 +10,8 @@ export const parts = {
   objects: ['entry.objects'],
   warrant: [
     'column.status', 'column.category', 'entry.action', 'column.warnings', 'column.contact', 'column.caveats', 'column.offence',
-    'column.legal_basis', 'column.case_reference', 'entry.issued', 'column.review_by', 'entry.expires', 'entry.extensions', 'entry.facts',
-    'column.assessments',
+    'column.legal_basis', 'column.case_reference', 'entry.issued', 'column.review_by', 'column.expires_at', 'entry.extensions',
+    'entry.facts', 'column.assessments',
   ],
   sharing: ['column.releasable_to'],
 }

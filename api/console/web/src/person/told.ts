@@ -52,7 +52,7 @@ export function told(e: Said): Told[] {
     ['column.case_reference', some(e.case_reference)],
     ['entry.issued', e.issued ? [{ text: day(e.issued) }] : []],
     ['column.review_by', e.review_by ? [{ text: day(e.review_by) }] : []],
-    ['entry.expires', e.expires_at ? [{ text: day(e.expires_at) }] : []],
+    ['column.expires_at', e.expires_at ? [{ text: day(e.expires_at) }] : []],
     ['entry.extensions', (e.extensions ?? []).map((x) => ({ text: x.assessment, note: t('entry.extended', { at: day(x.at), until: day(x.expires_at) }) }))],
     ['column.distinct_from', many(e.distinct_from?.map((d) => d.reason))],
     ['column.same_person_as', some(e.same_person_as && t('link.other'))],

@@ -25,7 +25,7 @@
   <div role="tablist" aria-label={label}>
     {#each tabs as tab, i (tab.key)}
       <button type="button" role="tab" id="{id}-{tab.key}" aria-selected={tab.key === shown} aria-controls={id}
-        tabindex={tab.key === shown ? 0 : -1} onclick={() => choose(tab.key)} onkeydown={(e) => move(e, i)}>{tab.label}</button>
+        tabindex={tab.key === shown ? 0 : -1} onclick={() => choose(tab.key)} onkeydown={(e) => move(e, i)}><span>{tab.label}</span></button>
     {/each}
   </div>
   <div role="tabpanel" {id} aria-labelledby="{id}-{shown}" tabindex="0">{@render children()}</div>
@@ -39,5 +39,6 @@
   @media (max-width: 30rem) {
     [role='tablist'] { justify-content: space-between; gap: var(--gap); overflow-x: auto; }
     button { min-width: min-content; padding-inline: 2px; font-size: .8rem; outline-offset: -3px; }
+    span { min-width: 40px; }
   }
 </style>

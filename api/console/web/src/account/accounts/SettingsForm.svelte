@@ -13,7 +13,7 @@
   let secrets = $state<Edits>({})
   const findEdits = (one: Setting) => (one.kind === 'secret' ? secrets : typed.edits)
   let outcome = $state<'saved' | 'same' | ''>('')
-  const switches = $derived([['false', t('settings.off')], ['true', t('settings.on')]] as const)
+  const switches = $derived([['false', t('no')], ['true', t('yes')]] as const)
 
   function describe(one: Setting): string {
     return [
@@ -52,7 +52,7 @@
 
 <Card title={advice(settings[0]!.heading)}>
   {#snippet aside()}<a href={to('accounts', 'settings')}>{t('settings.all')}</a>{/snippet}
-  <Form {sending} go={t('settings.save')} submit={save}>
+  <Form {sending} go={t('edit.save')} submit={save}>
     {#each settings as one (one.key)}
       {const isSecret = $derived(one.kind === 'secret')}
       <fieldset disabled={isFixed}>

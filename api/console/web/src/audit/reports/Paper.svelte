@@ -32,7 +32,7 @@
     <Form {sending} go={t('paper.go')} submit={() => write()}>
       {#each fields as field (field)}<Input label={t(`paper.${field}`)} at="/{field}" bind:value={typed[field]} maxlength={300} />{/each}
       {#snippet buttons()}
-        <button type="button" disabled={sending.busy} onclick={() => write(download)}>{t('paper.save')}</button>
+        <button type="button" disabled={sending.busy} onclick={() => write(download)}>{t('backup.fetch')}</button>
         <button type="button" disabled={sending.busy} onclick={() => write(print)}>{t('paper.print')}</button>
       {/snippet}
     </Form>

@@ -216,7 +216,6 @@ export default {
   'paper.authorisation': 'Number of the authorisation',
   'paper.processors': 'Processors',
   'paper.go': 'Update the report',
-  'paper.save': 'Download',
   'paper.print': 'Print',
   'det.title': 'Error rates at each face threshold',
   'det.across': 'Strangers confused: once in…',

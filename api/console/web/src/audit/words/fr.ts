@@ -216,7 +216,6 @@ export default {
   'paper.authorisation': 'Numéro de l’autorisation',
   'paper.processors': 'Sous-traitants',
   'paper.go': 'Mettre le rapport à jour',
-  'paper.save': 'Télécharger',
   'paper.print': 'Imprimer',
   'det.title': 'Ce que coûte le seuil des visages',
   'det.across': 'Inconnus confondus : une fois sur…',

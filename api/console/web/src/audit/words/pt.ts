@@ -216,7 +216,6 @@ export default {
   'paper.authorisation': 'Número da autorização',
   'paper.processors': 'Subcontratantes',
   'paper.go': 'Atualizar o relatório',
-  'paper.save': 'Descarregar',
   'paper.print': 'Imprimir',
   'det.title': 'Taxas de erro para cada limiar facial',
   'det.across': 'Desconhecidos confundidos: uma vez em…',

@@ -27,7 +27,7 @@
     { head: t('column.status') },
     { head: t('column.reported'), sort: 'reported' },
     { head: t('column.case_reference'), sort: 'reference' },
-    { head: t('entry.expires'), sort: 'keep_until' },
+    { head: t('column.expires_at'), sort: 'keep_until' },
     { head: t('actions') },
   ])
 

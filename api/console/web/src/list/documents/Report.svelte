@@ -65,7 +65,7 @@
     number_to: [t('column.number_to'), r.number_to ?? '–'],
     issuer: [t('papers.issuer'), country(r.issuer)],
     reported: [t('column.reported'), date(r.reported)],
-    keep_until: [t('entry.expires'), r.keep_until ? day(r.keep_until) : '–'],
+    keep_until: [t('column.expires_at'), r.keep_until ? day(r.keep_until) : '–'],
     reference: [t('column.case_reference'), r.reference],
   })
 
@@ -94,7 +94,7 @@
       <Input label={t('papers.issuer')} at="/issuer" bind:value={draft.issuer} maxlength={100}
         hint={draft.typed.nameCountries('country', draft.issuer) || t('document.issuer.hint')} />
       <Input label={t('column.reported')} at="/reported" bind:value={draft.reported} maxlength={100} />
-      <Input label={t('entry.expires')} at="/keep_until" bind:value={draft.keepUntil} maxlength={100} />
+      <Input label={t('column.expires_at')} at="/keep_until" bind:value={draft.keepUntil} maxlength={100} />
       <Input label={t('column.case_reference')} at="/reference" bind:value={draft.reference} maxlength={200}
         hint={t('report.reference.hint')} />
     </div>

@@ -7,7 +7,7 @@
   const listResults = (outcome: string): Schemas['SetChangeResult'][] => change.results.filter((r) => r.outcome === outcome)
   // Rejected entries come first, since they need attention.
   const rows = $derived([...listResults('rejected'), ...listResults('changed')].filter(({ name }) => name))
-  const heads = $derived([t('entry.title'), t('many.before'), t('many.after')])
+  const heads = $derived([t('entry.title'), t('plan.before'), t('plan.after')])
   const describe = (f: Schemas['SetFields'], other: Schemas['SetFields']): string =>
     f.status && (f.status !== other.status || act === 'end' || act === 'relist') ? t(`status.${f.status}`)
     : `${f.releasable_to.map(country).join(', ') || t('many.nobody')}; ${day(f.review_by)}`

@@ -37,7 +37,8 @@
 </script>
 
 <Ask title={t('family.propose')} go={t(ready ? 'family.propose' : 'family.try')} {sending} submit={propose} {close}>
-  <Input label={t('family.kind')} at="/kind" bind:value={kind} options={(['add', 'extend', 'withdraw'] as const).map((k) => [k, t(`family.kind.${k}`)])} />
+  <Input label={t('staff.change')} at="/kind" bind:value={kind}
+    options={(['add', 'extend', 'withdraw'] as const).map((k) => [k, t(`family.kind.${k}`)])} />
   {#if kind === 'add'}<Input label={t('family.part')} at="/part" bind:value={part} options={(['surname', 'given'] as const).map((k) => [k, t(`family.${k}`)])} />{/if}
   {#if kind === 'extend'}<Input label={t('family.known')} at="/family" bind:value={family} maxlength={60} />{/if}
   {#if kind === 'withdraw'}<Input label={t('family.number')} at="/change" bind:value={change} inputmode="numeric" />

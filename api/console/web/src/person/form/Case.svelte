@@ -1,6 +1,6 @@
 <script lang="ts">
+  import Checks from '../../feed/Checks.svelte'
   import { Input, listActions, listCategories, t } from '../../office/kit'
-  import Ticks from '../../ui/Ticks.svelte'
   import { type Draft, safetyWarnings } from './draft.svelte'
 
   /** isShort leaves the longer texts to the page of the new entry. */
@@ -18,15 +18,10 @@
   <Input label={t('entry.issued')} at="/issued" required bind:value={draft.issued} maxlength={100} />
   <Input label={t('column.review_by')} at="/review_by" required bind:value={draft.review} maxlength={100}
     onchange={() => draft.typed.readAhead('future_day', draft.review)} />
-  <Input label={t('entry.expires')} at="/expires_at" required bind:value={draft.expires} maxlength={100}
+  <Input label={t('column.expires_at')} at="/expires_at" required bind:value={draft.expires} maxlength={100}
     onchange={() => draft.typed.readAhead('future_day', draft.expires)} />
 </div>
-<fieldset>
-  <legend>{t('column.warnings')}</legend>
-  <div class="checks">
-    <Ticks all={safetyWarnings} name={(warning) => t(`entry.warning.${warning}`)} bind:ticked={draft.warnings} />
-  </div>
-</fieldset>
+<Checks legend={t('column.warnings')} all={safetyWarnings} name={(warning) => t(`entry.warning.${warning}`)} bind:ticked={draft.warnings} />
 {#if !isShort}
   <Input label={t('column.caveats')} at="/caveats" rows={2} bind:value={draft.caveats} hint={t('edit.caveats.hint')} />
   <Input label={t('entry.facts')} at="/facts" rows={3} bind:value={draft.facts} maxlength={4000} hint={t('edit.facts.hint')} />

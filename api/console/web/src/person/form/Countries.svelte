@@ -1,8 +1,8 @@
 <!-- The countries with which an entry may be shared. Partners and those that it has already are ticked, and any other is typed. -->
 <script lang="ts">
   import { untrack } from 'svelte'
+  import Checks from '../../feed/Checks.svelte'
   import { country, Input, session, t } from '../../office/kit'
-  import Ticks from '../../ui/Ticks.svelte'
   import NoPartner from '../NoPartner.svelte'
   import type { Draft } from './draft.svelte'
 
@@ -14,12 +14,7 @@
   })
 </script>
 
-{#if offered.length}
-  <fieldset>
-    <legend>{t('column.releasable_to')}</legend>
-    <div class="checks"><Ticks all={offered} name={country} bind:ticked={draft.releasable} /></div>
-  </fieldset>
-{/if}
+{#if offered.length}<Checks legend={t('column.releasable_to')} all={offered} name={country} bind:ticked={draft.releasable} />{/if}
 <Input label={t(offered.length ? 'edit.countries' : 'column.releasable_to')} at="/releasable_to" bind:value={draft.moreCountries}
   maxlength={400} hint={t('edit.releasable.hint')} onchange={() => draft.typed.readAhead('countries', draft.moreCountries)} />
 <NoPartner codes={draft.input.releasable_to ?? []} />

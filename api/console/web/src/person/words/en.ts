@@ -154,7 +154,6 @@ export default {
   'entry.warning.escape_risk': 'Escape risk',
   'entry.warning.none': 'None',
   'entry.issued': 'Issued on',
-  'entry.expires': 'Expires on',
   'entry.facts': 'Established facts',
   'entry.edit': 'Edit',
   'entry.origin': 'Owner: {owner}',

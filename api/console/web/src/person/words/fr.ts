@@ -158,7 +158,6 @@ export default {
   'entry.warning.escape_risk': 'Risque de fuite',
   'entry.warning.none': 'Aucun',
   'entry.issued': 'Décidée le',
-  'entry.expires': 'Fin',
   'entry.facts': 'Faits établis',
   'entry.edit': 'Modifier',
   'entry.origin': 'Service signalant : {owner}',

@@ -153,7 +153,6 @@ export default {
   'entry.warning.escape_risk': 'Risco de fuga',
   'entry.warning.none': 'Nenhum',
   'entry.issued': 'Emitida em',
-  'entry.expires': 'Válida até',
   'entry.facts': 'Factos apurados',
   'entry.edit': 'Editar',
   'entry.origin': 'Serviço emissor: {owner}',
