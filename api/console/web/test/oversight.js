@@ -146,7 +146,8 @@ test('the privacy report and the public one are read and saved, as their command
   for (const [kind, name] of [['privacy', 'Protection des données'], ['public', 'Rapport public']]) {
     await openTab(page, name)
     const paper = page.getByRole('region', { name })
-    await paper.getByText(/à compléter/).first().waitFor()
+    // The address that was typed for the first report stands in the second.
+    await paper.getByText(kind === 'privacy' ? /à compléter/ : 'BP 12 <Dakar>').first().waitFor()
     await page.getByLabel('Où écrire').fill('BP 12 <Dakar>')
     await press(page, 'Mettre le rapport à jour')
     await paper.getByText('BP 12 <Dakar>').waitFor()
