@@ -375,7 +375,7 @@ const auditor = {
       await page.getByRole('region', { name: say(tab) }).getByText('DPAF, Sénégal').waitFor()
       if (tab === 'paper.privacy') await fill({ 'paper.contact': `BP ${n}, Dakar` })
       await inspect(tab)
-      assert.match(String(await download(() => press('paper.save'))), new RegExp(`BP ${n}, Dakar`))
+      assert.match(String(await download(() => press('backup.fetch'))), new RegExp(`BP ${n}, Dakar`))
     }
     await openTab(page, say('calibration.title'))
     await page.getByRole('table').first().waitFor()
