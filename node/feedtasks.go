@@ -43,7 +43,7 @@ func judgePost(p *region.EdgePostStatus) (tasks []upkeep.Task) {
 		switch problem.Code {
 		case "lacks_withdrawal", "not_reported", "late_findings": // The first is the call, and the others are no trouble.
 		case "silent", "older_version", "quarantine":
-			task.Level = upkeep.Danger
+			task.Level, task.IsEarly = upkeep.Danger, !p.CutOff
 			tasks = append(tasks, task.For(account.EntriesWrite, account.StatisticsExact))
 		default:
 			tasks = append(tasks, task.For(account.ClusterManage))

@@ -35,6 +35,8 @@ type PostContact struct {
 	// HomeAddresses holds the digests of the addresses at which the post looks for its home, or "" if it has not said.
 	// It needs feature level 14.
 	HomeAddresses string `cbor:"14,keyasint,omitempty"`
+	// BrokenAt is when the connection broke on which the post waited for news, or 0. It needs feature level 15.
+	BrokenAt int64 `cbor:"15,keyasint,omitempty"`
 }
 
 // HasState reports whether the post has described its machine.

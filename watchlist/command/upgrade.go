@@ -50,6 +50,8 @@ func minLevel(b Body) uint16 {
 		isNew = slices.ContainsFunc(v.Entries, func(r ReturnedEntry) bool { return isNewEntry(&r.Entry) })
 	case SentPut:
 		isNew = slices.ContainsFunc(v.Versions, func(s watchlist.SentVersion) bool { return s.Entry != nil && s.Entry.IsDescribed() })
+	case FeedTick:
+		isNew = v.Contacts != nil && slices.ContainsFunc(*v.Contacts, func(c watchlist.PostContact) bool { return c.BrokenAt != 0 })
 	case Checkpoint:
 		isNew = slices.ContainsFunc(v.Tallies, func(t watchlist.Tally) bool { return t.Service != "" })
 	}

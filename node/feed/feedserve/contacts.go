@@ -17,6 +17,8 @@ import (
 
 // A node keeps each edge post's last request in memory. It records at once what has changed at a post. That a post has merely
 // asked again is collected by the leader, and recorded with the tick that renews the feeds anyway.
+//
+// A linked post always waits for news on an open connection. That this connection has broken is a change too.
 
 const (
 	// A node records changes newsBurst times in a row, and then once in newsEvery, whatever its posts report.
@@ -26,6 +28,8 @@ const (
 	recordedWithin = 3 * heartbeat
 	// clockStep is by how many seconds a post's clock must move before that is a change. A slow link delays a request by less.
 	clockStep = 30
+	// retryWithin is how long a post may take to ask again after a mere hiccup, which is then not recorded.
+	retryWithin = 2 * time.Second
 )
 
 // noteContact notes an edge post's request for news. It reports whether the post has named a state that is not known here.
@@ -52,11 +56,29 @@ func (s *Server) noteContact(ctx context.Context, r *request) (wantsState bool) 
 		last = own
 	}
 	contact := readContact(r, &f, last, hasOtherHistory, now)
-	s.contacts[r.to] = contact
+	s.contacts[r.to], r.contactAt = contact, contact.At
 	if hasChanged(r.post.Contact, contact) {
 		s.hasNews.Store(true)
 	}
 	return r.q.Has("same") && !contact.HasState()
+}
+
+// noteBreak notes that the connection of a waiting post has broken, unless the post asks this node again within retryWithin.
+func (s *Server) noteBreak(r *request) {
+	if level, err := s.cfg.Registry.Level(); err != nil || level < command.CountryLevel || r.contactAt == 0 {
+		return
+	}
+	now, _ := s.Clock()
+	time.AfterFunc(retryWithin, func() {
+		s.mu.Lock()
+		defer s.mu.Unlock()
+		if c := s.contacts[r.to]; c.At == r.contactAt {
+			// One millisecond supersedes the record of the same request, and no later request to another node.
+			c.At, c.BrokenAt = c.At+1, now.UnixMilli()
+			s.contacts[r.to] = c
+			s.hasNews.Store(true)
+		}
+	})
 }
 
 // readContact returns the contact that follows last after a request for news.
@@ -107,7 +129,7 @@ func (s *Server) renewContact(g guest) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	if c, ok := s.contacts[g.to]; ok && c.At >= g.post.Contact.At {
-		c.At = max(c.At, now.UnixMilli())
+		c.At, c.BrokenAt = max(c.At, now.UnixMilli()), 0
 		s.contacts[g.to] = c
 	}
 }
@@ -155,11 +177,26 @@ func (s *Server) ListContacts() (contacts []watchlist.PostContact, _ error) {
 	return contacts, err
 }
 
+// refutesBreak reports whether a post whose link is recorded as broken has asked this node since.
+func (s *Server) refutesBreak() bool {
+	posts, _ := s.listPosts() // Without the posts there is nothing to correct.
+	for i := range posts {
+		if posts[i].Contact.BrokenAt == 0 {
+			continue
+		}
+		if _, isLater := s.findUnrecorded(&posts[i]); isLater {
+			return true
+		}
+	}
+	return false
+}
+
 // RecordContacts records what changes at the posts that ask this node, until ctx ends.
 func (s *Server) RecordContacts(ctx context.Context) {
 	pace := rate.NewLimiter(rate.Every(newsEvery), newsBurst)
 	for wait.Sleep(ctx, look) == nil {
-		if !s.hasNews.Load() || !pace.Allow() {
+		hasNews := s.hasNews.Load() || s.refutesBreak()
+		if !hasNews || !pace.Allow() {
 			continue
 		}
 		s.hasNews.Store(false)

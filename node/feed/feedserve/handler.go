@@ -43,6 +43,8 @@ type request struct {
 	holds uint64
 	// wantsState tells that an edge post should send its whole state.
 	wantsState bool
+	// contactAt is the time of the contact that was noted for an edge post's request, or 0.
+	contactAt int64
 }
 
 // number reads a query parameter; one that is missing is 0.
@@ -312,6 +314,7 @@ func (s *Server) serveCheckpoint(w http.ResponseWriter, req *http.Request) {
 			w.Header().Set(StateWantedHeader, "1")
 		}
 		if <-waits; req.Context().Err() != nil {
+			s.noteBreak(r)
 			return // the recipient has gone
 		}
 		if g, gerr := s.guest(req.TLS); gerr == nil && g.post != nil && g.post.RemovedAt > 0 {

@@ -56,6 +56,9 @@ func TestProblemsAndTheirOrder(t *testing.T) {
 		{"trouble older_version", func(p *post) { p.Outdated, p.Contact.CurrentAt = true, minutesAgo(60) }},
 		{"trouble silent", func(p *post) { p.Contact.At, p.Contact.CurrentAt = minutesAgo(60), minutesAgo(60) }},
 		{"trouble silent", func(p *post) { p.Contact.At = minutesAgo(-60) }},
+		{"trouble silent", func(p *post) {
+			p.Contact.BrokenAt, p.LacksSince = testNow.Add(-6*time.Second).UnixMilli(), minutesAgo(0)
+		}},
 		{"trouble silent not_reported", func(p *post) { p.Contact = watchlist.PostContact{} }},
 		{"trouble address", func(p *post) { p.Contact.State.Setup.LacksAddress = true }},
 		{"trouble quarantine", func(p *post) { p.InQuarantine = true }},

@@ -26,7 +26,7 @@ type EdgePostStatus struct {
 	Problems []PostProblem
 	Deciders int
 	CutOff   bool
-	// Unheard tells that no recent contact is known.
+	// Unheard tells that no recent contact is known, or that the link has broken since.
 	Unheard bool
 	// HomeAddresses and MissingAddresses are as in the contract.
 	HomeAddresses    string

@@ -14,6 +14,8 @@ import (
 const (
 	// maxSilence is well above the two minutes by which the recorded contact of a linked post may lag.
 	maxSilence = 5 * time.Minute
+	// maxBreak is how long a post whose connection broke may take to reach any node again, and that node to record it.
+	maxBreak = 5 * time.Second
 	// maxDelay is how long a linked post may take to fetch the list or to send its work.
 	maxDelay = 15 * time.Minute
 	// maxClockSeconds is how far a post's clock may be from its home's.
@@ -42,7 +44,7 @@ func judgePost(p *EdgePostStatus, home standard, now time.Time) {
 		found = findProblems(p, home, now)
 	}
 	p.Unheard = found["silent"]
-	p.CutOff = found["silent"] || found["quarantine"] || found["older_version"]
+	p.CutOff = found["cut_off"]
 	for _, code := range problemCodes {
 		if !found[code] {
 			continue
@@ -63,7 +65,8 @@ func judgePost(p *EdgePostStatus, home standard, now time.Time) {
 	}
 }
 
-// findProblems says, by code, what is wrong with a post in service.
+// findProblems says, by code, what is wrong with a post in service. The key "cut_off" is no problem of its own: it tells that the post
+// will not get a change soon. A link that has only just broken often returns by itself.
 func findProblems(p *EdgePostStatus, home standard, now time.Time) map[string]bool {
 	isOlder := func(at int64, limit time.Duration) bool { return at > 0 && now.Sub(time.UnixMilli(at)).Abs() > limit }
 	c, state := p.Contact, p.Contact.State
@@ -75,7 +78,8 @@ func findProblems(p *EdgePostStatus, home standard, now time.Time) map[string]bo
 	return map[string]bool{
 		"lacks_withdrawal": p.LacksSince > 0 && isWithdrawalLate,
 		"older_version":    p.Outdated,
-		"silent":           isUnheard,
+		"cut_off":          isCutOff,
+		"silent":           isUnheard || isOlder(c.BrokenAt, maxBreak),
 		"quarantine":       p.InQuarantine,
 		"unconfirmed":      p.Unconfirmed,
 		"list_old":         !isCutOff && !p.Unconfirmed && isOlder(cmp.Or(c.CurrentAt, p.JoinedAt), maxDelay),
