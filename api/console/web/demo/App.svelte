@@ -3,7 +3,7 @@
   import Start from './Start.svelte'
   import { visit } from './visit.svelte'
 
-  void visit.attempt()
+  void visit.resume()
 
   /** The console clears the storage when its user signs out. */
   function noteSignOut({ key, storageArea }: StorageEvent): void {
@@ -11,6 +11,6 @@
   }
 </script>
 
-<svelte:window onpopstate={visit.leave} onstorage={noteSignOut} />
+<svelte:window onpopstate={visit.resume} onstorage={noteSignOut} />
 
 {#if visit.view}<Stage view={visit.view} />{:else}<Start />{/if}

@@ -3,7 +3,7 @@ export const mainRoles = ['officer', 'supervisor', 'keeper', 'administrator', 'a
 export type Role = (typeof mainRoles)[number] | 'edge-officer' | 'edge-supervisor' | 'neighbour'
 export type Traveller = 'namesake' | 'smuggler' | 'foreigner'
 type Verb = 'refer' | 'free' | 'confirm' | 'report'
-export type Action = 'reset' | 'cut' | 'mend' | 'kill' | 'revive' | 'list-visitor' | `${Verb}-${Traveller}`
+export type Action = 'reset' | 'prepare' | 'cut' | 'mend' | 'kill' | 'revive' | 'list-visitor' | `${Verb}-${Traveller}`
 
 export type State = {
   has_faces: boolean

@@ -36,6 +36,7 @@ export const steps: { id: 'name' | 'namesake' | 'cut' | 'neighbour' | 'leader'; 
     id: 'cut',
     scenes: [
       { text: 'cut.before', role: 'administrator', screen: 'today', next: 'demo.cut' },
+      { text: 'cut.noticed', action: 'cut', role: 'administrator', screen: 'today' },
       { text: 'cut.desk', action: 'cut', role: 'edge-officer', screen: 'search', search: smuggler },
       { text: 'cut.arrest', action: 'confirm-smuggler', role: 'edge-supervisor', screen: 'second/', next: 'demo.mend' },
       { text: 'cut.after', action: 'report-smuggler', role: 'keeper', screen: 'entries/' },

@@ -4,7 +4,10 @@ import { type Scene, steps } from './steps'
 /** A screen of the console, and the place in the tour if it is part of it. */
 export type View = Pick<Scene, 'role' | 'screen' | 'search'> & { text?: Scene['text']; place?: { step: number; scene: number } }
 
-/** Where the visitor is. It is not in the address, because a link from another site must not start a step. */
+/**
+ * Where the visitor is. The browser's history holds that, so that a reload keeps it. It is not in the address, because a link from
+ * another site must not start a step.
+ */
 class Visit {
   state = $state.raw<State>()
   /** The start page is shown while there is no view. */
@@ -32,18 +35,29 @@ class Visit {
     sessionStorage.clear()
     sessionStorage.setItem('open', account)
     sessionStorage.setItem('touched', String(Date.now()))
-    if (!this.view) history.pushState(null, '')
+    if (this.view || history.state) history.replaceState(view, '')
+    else history.pushState(view, '')
     this.view = view
   }
 
+  /** Shows what the history holds, after a reload or a step back. The scene's action has run, and does not run again. */
+  resume = () => this.attempt(async () => {
+    if (history.state) await this.show(history.state)
+    else this.view = undefined
+  })
+
   enter = (role: Role) => this.attempt(() => this.show({ role, screen: '' }))
   run = (action: Action) => this.attempt(() => runAction(action))
-  leave = () => void (this.view = undefined)
 
-  /** Shows a scene of the tour. The first one of a step clears away what earlier steps have left. */
+  leave = () => {
+    history.replaceState(null, '')
+    this.view = undefined
+  }
+
+  /** Shows a scene of the tour. Each puts right what the visitor has changed, and a step's first also what earlier steps have left. */
   play = (step: number, index = 0) => this.attempt(async () => {
     const scene = steps[step]!.scenes[index]!
-    if (index === 0) await runAction('reset')
+    await runAction(index === 0 ? 'reset' : 'prepare')
     const id = scene.action ? await runAction(scene.action) : ''
     await this.show({ ...scene, screen: scene.screen + id, place: { step, scene: index } })
   })

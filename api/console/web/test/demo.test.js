@@ -74,6 +74,8 @@ const steps = [
   async (isActive) => {
     await see('lagune')
     await press('Couper la liaison du poste')
+    await findTasks(screen).getByText(/lagune ne répond plus/).waitFor()
+    await press('Suite')
     await seeLead(/Victor Almeran/)
     await see(/Coupé/)
     await press('Suite')
@@ -147,9 +149,67 @@ test('a step that is left halfway disturbs no other', async () => {
   await press(/^3/)
   await press('Couper la liaison du poste')
   await press('Suite')
+  await press('Suite')
+  await see('Pas encore transmis')
+  await page.reload()
+  await page.getByRole('heading', { name: /^3\..*Superviseur/ }).waitFor()
   await see('Pas encore transmis')
   await press(/^3/)
   await steps[2](false)
+})
+
+/** Sends a request as the role that the visitor has, and returns the answer's status and body. */
+const send = (method, path, body) => page.evaluate(async ({ path, ...init }) => {
+  const answer = await fetch(`/v1/${path}`, init)
+  return { status: answer.status, body: await answer.json().catch(() => ({})) }
+}, { path, method, body: JSON.stringify(body), headers: { 'Content-Type': `application/${method === 'PATCH' ? 'merge-patch+' : ''}json` } })
+
+async function change(...request) {
+  const { status, body } = await send(...request)
+  assert.ok(status < 300, `${request[1]}: ${JSON.stringify(body)}`)
+  return body
+}
+
+async function findWarrant(name) {
+  const { items } = await change('POST', 'entries/search', { q: name, purpose: 'border_check', reason: 'visite de la démonstration' })
+  return items.find((entry) => entry.status === 'active' && entry.names[0].full === name)
+}
+
+async function playAdministrator() {
+  const { items: users } = await read('/v1/users')
+  const patch = (login, body) => change('PATCH', `users/${users.find((user) => user.login === login).id}`, body)
+  await patch('officer', { disabled: true })
+  await patch('lagune.chief', { disabled: true })
+  await patch('chief', { role: 'auditor' })
+  await patch('keeper', { password: 'un tout autre mot de passe', must_change: false })
+  await change('PUT', 'face-search', { on: false, reason: 'pour voir' })
+  await change('POST', `entries/${(await findWarrant('Victor Almeran')).id}/withdraw`, { kind: 'lifted', reason: 'pour voir' })
+}
+
+test('the tour puts right what the visitor has broken, between steps and within one', async () => {
+  await press(/^4/)
+  await press(/^Administrateur$/)
+  await change('POST', 'partner-decisions', { id: (await findWarrant('Karim Belvarez')).id, decision: 'refuse', reference: 'D-1' })
+  await playAdministrator()
+  await press('Accueil')
+  await press(/^4/)
+  await steps[3](false)
+
+  await press(/^Administrateur$/)
+  const policy = await read('/v1/sharing-policy')
+  await change('PUT', 'sharing-policy', { ...policy, terms: [{ partner: 'MLI', paused: true }] })
+  const { id: key } = (await read('/v1/keys')).items.find(({ role }) => role === 'administrator')
+  for (const path of ['edge-posts/lagune', 'partners/MLI', `keys/${key}`]) {
+    assert.match((await send('DELETE', path)).body.advice.fr, /La démonstration ne le fait pas/)
+  }
+  await press('Accueil')
+  await press(/^3/)
+  await playAdministrator()
+  await steps[2](false)
+  await press('Étape suivante')
+  await steps[3](false)
+  await press(/^2/)
+  await steps[1](false)
 })
 
 test('whatever the officer says at the desk, the tour goes on', async () => {

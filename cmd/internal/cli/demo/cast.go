@@ -21,6 +21,8 @@ type person struct {
 	portrait, second []byte
 	// id is the entry's id, once the entry is written.
 	id string
+	// revision is the entry's as it was written. Any other is a visitor's work.
+	revision int64
 }
 
 // cast holds the listed persons. The console's examples, in api/console/web/src/examples, look for them too.
@@ -106,7 +108,7 @@ func (p *person) enrol(ctx context.Context, admin *client.Client) (int64, error)
 	if err != nil {
 		return 0, fmt.Errorf("write entry %s: %w", p.entry.CaseReference, err)
 	}
-	p.id = written.Id
+	p.id, p.revision = written.Id, written.Revision
 	return written.Index, nil
 }
 

@@ -34,6 +34,8 @@ type country struct {
 	staff *staff
 	// dead is the node that was killed, plus one, or 0 while all run.
 	dead atomic.Int32
+	// firstRules are those that the tour restores. The tour's lock guards them.
+	firstRules *rules
 }
 
 // startCountries starts both clusters at the same time, as their operators would.

@@ -23,8 +23,12 @@ func (d *demo) openStartPage(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
+	lasting, err := t.listLasting(ctx)
+	if err != nil {
+		return err
+	}
 	backend := &pageBackend{tour: t, key: d.officerKey, hasFaces: d.machine.Faces}
-	page := &StartPage{Demo: backend, Secret: rand.Text(), Port: port}
+	page := &StartPage{Demo: backend, Secret: rand.Text(), Port: port, Lasting: lasting}
 	if net.ParseIP(host).IsUnspecified() {
 		host = "localhost"
 	}
@@ -83,6 +87,9 @@ func (b *pageBackend) SignIn(ctx context.Context, role string) (string, error) {
 		return "", ErrUnknown
 	}
 	api, err := c.staff.signIn(ctx, login)
+	if err != nil {
+		api, err = b.tour.readmit(ctx, c, login)
+	}
 	if err != nil {
 		return "", err
 	}

@@ -10,6 +10,9 @@ import (
 	"net/http/httputil"
 	"net/url"
 	"strings"
+
+	"vigie/api/client"
+	"vigie/internal/texts"
 )
 
 // Path is the address of the start page.
@@ -54,6 +57,8 @@ type StartPage struct {
 	Secret string
 	// Port is the port that the server listens on.
 	Port string
+	// Lasting are the console's requests that the page refuses, as patterns of http.ServeMux. No step could take them back.
+	Lasting []string
 }
 
 // Handler returns the handler of all requests. An action that has begun runs until ctx ends, even if the visitor closes the tab.
@@ -66,6 +71,9 @@ func (s *StartPage) Handler(ctx context.Context) http.Handler {
 	mux.HandleFunc("POST "+Path+"api/actions/{action}", func(w http.ResponseWriter, r *http.Request) { s.runAction(ctx, w, r) })
 	// The console's offline copy would answer in place of the start page.
 	mux.Handle("GET /worker.js", http.NotFoundHandler())
+	for _, pattern := range s.Lasting {
+		mux.HandleFunc(pattern, refuseLasting)
+	}
 	mux.HandleFunc("/", s.serveConsole)
 	admitted := s.admit(mux)
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
@@ -122,6 +130,18 @@ func reply(w http.ResponseWriter, value any, err error) {
 		w.Header().Set("Content-Type", "application/json")
 		_ = json.NewEncoder(w).Encode(value) // A browser that has gone cannot be told.
 	}
+}
+
+// refuseLasting answers as a node refuses, so that the console shows the reason.
+func refuseLasting(w http.ResponseWriter, _ *http.Request) {
+	why := texts.Get("demo.lasting")
+	w.Header().Set("Cache-Control", "no-store")
+	w.Header().Set("Content-Type", "application/problem+json")
+	w.WriteHeader(http.StatusConflict)
+	_ = json.NewEncoder(w).Encode(client.Problem{ // A browser that has gone cannot be told.
+		Type: "urn:vigie:problem:conflict", Title: "Conflict", Status: http.StatusConflict, Code: "conflict", Detail: why.English,
+		Advice: client.Advice{Fr: why.French, En: why.English, Pt: why.Portuguese},
+	})
 }
 
 func (s *StartPage) serveConsole(w http.ResponseWriter, r *http.Request) {

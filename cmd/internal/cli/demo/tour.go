@@ -63,6 +63,8 @@ func (t *tour) run(ctx context.Context, action string, photo []byte) (string, er
 	switch action {
 	case "reset":
 		return "", t.reset(ctx)
+	case "prepare":
+		return "", t.prepare(ctx)
 	case "cut", "mend":
 		t.link.setCut(action == "cut")
 		return "", nil
@@ -124,13 +126,33 @@ func (t *tour) findOwner(p *person) *country {
 	return t.home
 }
 
+func (t *tour) listPersons() []*person {
+	return []*person{&t.cast.byName, &t.cast.byFace, &t.cast.foreigner}
+}
+
+// prepare takes back what a visitor has changed within a step. It leaves the link, the servers and the stops as the step has them.
+func (t *tour) prepare(ctx context.Context) error {
+	if err := t.repair(ctx); err != nil {
+		return err
+	}
+	for _, p := range t.listPersons() {
+		if err := t.renewWarrant(ctx, p, ""); err != nil {
+			return fmt.Errorf("renew the warrant %s: %w", p.entry.CaseReference, err)
+		}
+	}
+	return nil
+}
+
 // reset mends what is broken, and closes the cases of the tour's persons, so that any step can begin.
 func (t *tour) reset(ctx context.Context) error {
 	t.link.setCut(false)
 	if err := t.home.revive(ctx); err != nil {
 		return err
 	}
-	for _, p := range []*person{&t.cast.byName, &t.cast.byFace, &t.cast.foreigner} {
+	if err := t.repair(ctx); err != nil {
+		return err
+	}
+	for _, p := range t.listPersons() {
 		if err := t.closeCase(ctx, p); err != nil {
 			return fmt.Errorf("close the case %s: %w", p.entry.CaseReference, err)
 		}
@@ -168,48 +190,63 @@ func (t *tour) closeCase(ctx context.Context, p *person) error {
 	return t.renewWarrant(ctx, p, ending)
 }
 
-// renewWarrant ends a person's warrant, unless ending is empty, and lists him again if he is then not wanted.
+// renewWarrant ends a person's warrant if there is an ending or a visitor has changed it, and lists him again if he is then not wanted.
+// It returns once the post that he comes to has the warrant.
 func (t *tour) renewWarrant(ctx context.Context, p *person, ending client.EndKind) error {
 	owner, err := t.findOwner(p).connectAdmin()
 	if err != nil {
 		return err
 	}
-	isWanted, err := isListed(ctx, owner, p)
+	entry, err := readEntry(ctx, owner, p)
 	if err != nil {
 		return err
 	}
-	if isWanted {
-		if ending == "" {
-			return nil
-		}
+	isOpen := entry.Status == "active" || entry.Status == "suspended"
+	if entry.Revision != p.revision {
+		ending = cmp.Or(ending, client.EndKindLifted)
+	}
+	if isOpen && ending != "" {
 		if err := p.withdraw(ctx, owner, ending); err != nil {
 			return err
 		}
 	}
-	p.entry.CaseReference = t.cast.newCaseReference()
-	if _, err := p.enrol(ctx, owner); err != nil {
-		return err
+	if !isOpen || ending != "" {
+		if p == &t.cast.byFace && t.link.isDown() {
+			t.link.setCut(false) // The post must learn of the new warrant.
+			defer t.link.setCut(true)
+		}
+		p.entry.CaseReference = t.cast.newCaseReference()
+		if _, err := p.enrol(ctx, owner); err != nil {
+			return err
+		}
 	}
-	at := t.centreLine()
+	at := t.home
 	if p == &t.cast.byFace {
-		at = t.edgeLine()
+		at = t.edge
 	}
-	chief, err := at.staff.signIn(ctx, at.prefix+"chief")
+	reader, err := at.connectAdmin()
 	if err != nil {
 		return err
 	}
-	return await(ctx, "the new warrant", func() (bool, error) { return isListed(ctx, chief, p) })
+	return await(ctx, "the warrant", func() (bool, error) { return isListed(ctx, reader, p) })
+}
+
+// readEntry returns a person's entry as a node has it, or an empty one if the node has none.
+func readEntry(ctx context.Context, api *client.Client, p *person) (*client.Entry, error) {
+	entry, err := cli.Answer[client.Entry](api.GetEntry(ctx, p.id, &client.GetEntryParams{Consistency: "local"}))
+	problem, isRefused := errors.AsType[*cli.ProblemError](err)
+	if isRefused && (problem.Status == http.StatusNotFound || problem.Status == http.StatusGone) {
+		return &client.Entry{}, nil
+	} else if err != nil {
+		return nil, fmt.Errorf("read entry %s: %w", p.entry.CaseReference, err)
+	}
+	return entry, nil
 }
 
 // isListed reports whether a node has the person's warrant in force.
 func isListed(ctx context.Context, api *client.Client, p *person) (bool, error) {
-	entry, err := cli.Answer[client.Entry](api.GetEntry(ctx, p.id, &client.GetEntryParams{Consistency: "local"}))
-	if problem, ok := errors.AsType[*cli.ProblemError](err); ok && problem.Status == http.StatusNotFound {
-		return false, nil
-	} else if err != nil {
-		return false, fmt.Errorf("read entry %s: %w", p.entry.CaseReference, err)
-	}
-	return entry.Status == "active", nil
+	entry, err := readEntry(ctx, api, p)
+	return err == nil && entry.Status == "active", err
 }
 
 // listVisitor lists the visitor by a photo, in place of the one who was listed before.

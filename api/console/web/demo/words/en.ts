@@ -45,11 +45,12 @@ export default {
   'namesake.note': 'The same name and birth date, but another face.',
   'namesake.desk':
     'The same name and birth, but Vigie points out another face. With “Go on”, the officer sends him to a supervisor (the second line).',
-  'namesake.compare': 'Compare the two faces, and say below that it is not him. If you skip that, “Go on” does it for you.',
+  'namesake.compare': 'Compare the two faces, and tap “Another person” below. If you skip that, “Go on” does it for you.',
   'namesake.free': 'He is free. The decision is kept, but not his name or his photo: Vigie keeps no register of travellers.',
   'cut.title': 'Cut the post off, and arrest a man there',
   'cut.note': 'The post decides alone, and the centre learns of it when the link returns.',
   'cut.before': 'This is the whole country. The post “lagune” has its own machine, with the whole list. Cut its link to the centre.',
+  'cut.noticed': 'Within seconds, the centre sees that the post no longer answers. Go on to see what the post can do alone.',
   'cut.desk':
     'Without a link, the post finds this smuggler (his photo is an altered copy of the listed one). “Go on” sends him to the supervisor.',
   'cut.arrest': 'A colleague has confirmed. Confirm too and record the arrest, or leave that to the tour. Then mend the link.',

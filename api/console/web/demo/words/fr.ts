@@ -43,11 +43,12 @@ export default {
   'namesake.note': 'Même nom, même date de naissance, mais un autre visage.',
   'namesake.desk':
     'Mêmes nom et naissance, mais Vigie signale un autre visage. Avec « Suite », l’agent l’envoie à un superviseur (la deuxième ligne).',
-  'namesake.compare': 'Comparez les deux visages, puis dites ci-dessous que ce n’est pas lui. Sinon, « Suite » le fait pour vous.',
+  'namesake.compare': 'Comparez les deux visages, puis touchez « Autre personne ». Sinon, « Suite » le fait pour vous.',
   'namesake.free': 'Il est libre. La décision est gardée, mais ni son nom ni sa photo : Vigie ne tient pas de registre des voyageurs.',
   'cut.title': 'Isoler le poste, et y arrêter un homme',
   'cut.note': 'Le poste décide seul, et le centre l’apprend au retour de la liaison.',
   'cut.before': 'Voici tout le pays. Le poste « lagune » a sa propre machine, avec toute la liste. Coupez sa liaison avec le centre.',
+  'cut.noticed': 'En quelques secondes, le centre voit que le poste ne répond plus. Voyons ce que celui-ci sait faire seul.',
   'cut.desk':
     'Sans liaison, le poste trouve ce passeur (sa photo est une copie retouchée de celle de la liste). « Suite » l’envoie au superviseur.',
   'cut.arrest':

@@ -44,11 +44,12 @@ export default {
   'namesake.note': 'O mesmo nome e data de nascimento, mas outro rosto.',
   'namesake.desk':
     'O mesmo nome e nascimento, mas o Vigie assinala outro rosto. Com «Continuar», o agente envia-o a um supervisor (a segunda linha).',
-  'namesake.compare': 'Compare os dois rostos e diga abaixo que não é ele. Se não o fizer, «Continuar» fá-lo por si.',
+  'namesake.compare': 'Compare os dois rostos e toque em «Outra pessoa». Se não o fizer, «Continuar» fá-lo por si.',
   'namesake.free': 'Ele está livre. A decisão fica guardada, mas não o seu nome nem a sua foto: o Vigie não regista viajantes.',
   'cut.title': 'Isolar o posto e deter lá um homem',
   'cut.note': 'O posto decide sozinho, e o centro fica a saber quando a ligação volta.',
   'cut.before': 'Este é o país inteiro. O posto «lagune» tem a sua própria máquina, com toda a lista. Corte a sua ligação ao centro.',
+  'cut.noticed': 'Em poucos segundos, o centro vê que o posto deixou de responder. Veja a seguir o que o posto faz sozinho.',
   'cut.desk':
     'Sem ligação, o posto encontra este passador (a foto é uma cópia alterada da que está na lista). «Continuar» envia-o ao supervisor.',
   'cut.arrest': 'Um colega já confirmou. Confirme também e registe a detenção, ou deixe isso à visita. Depois reponha a ligação.',
