@@ -1,46 +1,16 @@
 // The officer reads a document from the camera, from a picture, or from its chip's files.
 import assert from 'node:assert/strict'
 import { readFile } from 'node:fs/promises'
-import { resolve } from 'node:path'
 import { test } from 'node:test'
 import { accessible, fits, press, shot } from './browser.js'
 import { portraits } from './cluster.js'
+import { drawPage } from './datapage.js'
 import { openDesk } from './wedge.js'
 import { fr } from './world.js'
 
 const lines = ['P<UTOERIKSSON<<ANNA<MARIA<<<<<<<<<<<<<<<<<<<', 'L898902C36UTO7408122F1204159ZE184226B<<<<<10']
-const glyphs = await readFile(resolve(import.meta.dirname, '../../../../matcher/ocr/internal/ocrb/glyphs.png'), 'base64')
 const openFiles = (page, ...files) =>
   page.getByLabel('Ouvrir un fichier').setInputFiles(files.map((buffer, i) => ({ name: `${i}.bin`, mimeType: '', buffer })))
-
-/** Draws a data page, which stays in the browser as `dataPage`, and gives it as a JPEG. `overprint` adds a character in the first line. */
-async function drawPage(page, { portrait, overprint } = {}) {
-  const bytes = await page.evaluate(async ({ glyphs, lines, portrait, overprint }) => {
-    const open = (base64) => createImageBitmap(new Blob([Uint8Array.from(atob(base64), (c) => c.charCodeAt(0))]))
-    const sheet = await open(glyphs)
-    const canvas = (globalThis.dataPage = Object.assign(document.createElement('canvas'), { width: 1200, height: 850 }))
-    const pen = canvas.getContext('2d')
-    pen.fillStyle = '#e8e2d0'
-    pen.fillRect(0, 0, 1200, 850)
-    if (portrait) pen.drawImage(await open(portrait), 40, 200, 420, 420)
-    // The glyphs are white on black: they are added up apart, and then taken away from the paper.
-    const ink = new OffscreenCanvas(1200, 850).getContext('2d')
-    ink.globalCompositeOperation = 'lighter'
-    ink.imageSmoothingQuality = 'high'
-    const print = (character, line, place, strength) => {
-      ink.globalAlpha = strength
-      const at = '0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZ<'.indexOf(character)
-      ink.drawImage(sheet, 128 * at, 0, 128, 192, 70 + 24 * place, 700 + 56 * line, 24, 36)
-    }
-    lines.forEach((text, line) => [...text].forEach((c, place) => print(c, line, place, !line && place === overprint?.place ? 0.4 : 0.8)))
-    if (overprint) print(overprint.character, 0, overprint.place, 0.4)
-    pen.globalCompositeOperation = 'difference'
-    pen.drawImage(ink.canvas, 0, 0)
-    const blob = await new Promise((done) => canvas.toBlob(done, 'image/jpeg', 0.9))
-    return [...new Uint8Array(await blob.arrayBuffer())]
-  }, { glyphs, lines, overprint, portrait: portrait && (await readFile(portrait, 'base64')) })
-  return Buffer.from(bytes)
-}
 
 /** Wraps a value in data objects, the first tag outermost. */
 function nest(value, ...tags) {
@@ -53,7 +23,7 @@ function nest(value, ...tags) {
 
 test('one picture from the camera is searched with its lines and its portrait', async () => {
   const { page, context, wrong, searches } = await openDesk()
-  await drawPage(page, { portrait: portraits[2] })
+  await drawPage(page, lines, { portrait: portraits[2] })
   await page.evaluate(() => {
     const { dataPage } = globalThis
     navigator.mediaDevices.getUserMedia = async () => {
@@ -79,7 +49,7 @@ test('a doubtful character waits for the officer, and both readings are searched
   const { page, context, wrong, searches } = await openDesk()
   await openFiles(page, await readFile(portraits[0]))
   await page.getByText('Aucune zone lisible').waitFor()
-  await openFiles(page, await drawPage(page, { overprint: { place: 11, character: 'Q' } }))
+  await openFiles(page, await drawPage(page, lines, { overprint: { place: 11, character: 'Q' } }))
   await page.getByText('Ligne 1, position 12').waitFor()
   await page.getByText('Aucun portrait utilisable').waitFor()
   await accessible(page, 'doubts')
@@ -111,7 +81,7 @@ test('a chip’s files are searched, with the notice that the signature is not v
   await shot(page, 'page-chip')
   // A portrait without a face is left out, and the lines are searched all the same.
   await page.locator('.searched button').click()
-  await openFiles(page, dg1, makeDG2(await drawPage(page)))
+  await openFiles(page, dg1, makeDG2(await drawPage(page, lines)))
   await page.waitForFunction(() => globalThis.searches.length === 2)
   await page.getByText('Le visage n’a pas été comparé').waitFor()
   await page.locator('#searched').getByText('ERIKSSON').waitFor()
