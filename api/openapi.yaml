@@ -9330,6 +9330,7 @@ components:
         entry_ids: {type: array, items: {type: string}}
         name: {type: string, description: 'The listed person''s, in a stop with several.'}
         lines: {type: array, description: 'Never fold away those `against`.', items: {$ref: '#/components/schemas/EvidenceLine'}}
+        notes: {type: array, description: 'What `lines` say in brackets.', items: {$ref: '#/components/schemas/EvidenceNote'}}
         question:
           description: Present if the face or birth differs. Ask it of whoever confirms, and send the answer, if any, as the `note`.
           allOf: [{$ref: '#/components/schemas/Advice'}]
@@ -9340,7 +9341,17 @@ components:
       required: [side, text]
       properties:
         side: {type: string, description: '`against` the lead, `for` it, `undecided` or `not_compared`.'}
+        agreement: {type: string, description: '`same`, `similar` or `different`. Absent where nothing is judged.'}
         kinds: {type: array, description: 'Absent from a remark on all the evidence.', items: {$ref: '#/components/schemas/EvidenceKind'}}
+        text: {$ref: '#/components/schemas/Advice'}
+
+    EvidenceNote:
+      description: Which alias matched, or how one kind of evidence differs, in a few words.
+      type: object
+      additionalProperties: false
+      required: [kind, text]
+      properties:
+        kind: {$ref: '#/components/schemas/EvidenceKind'}
         text: {$ref: '#/components/schemas/Advice'}
 
     StopWarning:
@@ -9742,6 +9753,9 @@ components:
         entry: {type: array, items: {type: string}}
         agreement: {type: string, enum: [same, similar, different, unknown], description: '`unknown`: one side has nothing to compare.'}
         stated: {type: boolean, description: 'The parent or birthplace is the traveller''s word, and was not read from a document.'}
+        note:
+          description: Which alias matched, or how the two sides differ. Absent where `agreement` says all.
+          allOf: [{$ref: '#/components/schemas/Advice'}]
     ClearanceInput:
       type: object
       additionalProperties: false

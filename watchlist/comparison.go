@@ -21,4 +21,6 @@ type FieldComparison struct {
 	Agreement Agreement `json:"agreement"`
 	// Stated tells that the parent or birthplace is the traveller's word, and was not read from a document.
 	Stated bool `json:"stated,omitempty"`
+	// Note says which alias matched, or how the two sides differ. It is zero where the agreement says all.
+	Note Advice `json:"-"`
 }

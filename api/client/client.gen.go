@@ -5523,11 +5523,22 @@ type EvidenceKind string
 
 // EvidenceLine defines model for EvidenceLine.
 type EvidenceLine struct {
+	// Agreement `same`, `similar` or `different`. Absent where nothing is judged.
+	Agreement string `json:"agreement,omitempty,omitzero"`
+
 	// Kinds Absent from a remark on all the evidence.
 	Kinds []EvidenceKind `json:"kinds,omitempty,omitzero"`
 
 	// Side `against` the lead, `for` it, `undecided` or `not_compared`.
 	Side string `json:"side"`
+
+	// Text One short instruction for whoever takes the photo or reads the document.
+	Text Advice `json:"text"`
+}
+
+// EvidenceNote Which alias matched, or how one kind of evidence differs, in a few words.
+type EvidenceNote struct {
+	Kind EvidenceKind `json:"kind"`
 
 	// Text One short instruction for whoever takes the photo or reads the document.
 	Text Advice `json:"text"`
@@ -5955,6 +5966,9 @@ type FieldComparison struct {
 	Agreement FieldComparisonAgreement `json:"agreement"`
 	Entry     []string                 `json:"entry,omitempty,omitzero"`
 	Field     FieldComparisonField     `json:"field"`
+
+	// Note Which alias matched, or how the two sides differ. Absent where `agreement` says all.
+	Note Advice `json:"note,omitempty,omitzero"`
 
 	// Stated The parent or birthplace is the traveller's word, and was not read from a document.
 	Stated    bool     `json:"stated,omitempty,omitzero"`
@@ -8504,6 +8518,9 @@ type PersonEvidence struct {
 
 	// Name The listed person's, in a stop with several.
 	Name string `json:"name,omitempty,omitzero"`
+
+	// Notes What `lines` say in brackets.
+	Notes []EvidenceNote `json:"notes,omitempty,omitzero"`
 
 	// Question Present if the face or birth differs. Ask it of whoever confirms, and send the answer, if any, as the `note`.
 	Question Advice `json:"question,omitempty,omitzero"`

@@ -214,7 +214,9 @@ func (fl *Filter) RequireVisible(c *request.Call, e *watchlist.Entry, g sharing.
 
 // LimitLead converts a lead without what the caller's service may not see.
 func (fl *Filter) LimitLead(c *request.Call, v Visibility, lead *watchlist.Lead, explain bool) client.Lead {
-	persons := stopview.WeighCandidates(lead.Candidates)
+	persons := stopview.WeighCandidates(lead.Candidates, func(e *watchlist.Entry, kind watchlist.EvidenceKind) bool {
+		return v.GroupsOf(e).Has(groupOfEvidence(kind))
+	})
 	limited := v.LimitCandidates(c, lead.Candidates)
 	fl.limitCues(v, lead.Cues)
 	v.limitReports(lead.Documents)

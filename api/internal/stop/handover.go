@@ -81,7 +81,7 @@ func (h *Handler) compareTraveller(c *request.Call, t *watchlist.Traveller, a *w
 		return client.FieldComparison{
 			Field: client.FieldComparisonField(f.Field), Traveller: f.Traveller, Entry: f.Entry,
 			Agreement: client.FieldComparisonAgreement(f.Agreement),
-			Stated:    f.Stated,
+			Stated:    f.Stated, Note: wire.AdviceOut(f.Note),
 		}
 	}), nil
 }

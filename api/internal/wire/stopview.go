@@ -49,10 +49,16 @@ func FollowUpOut(f watchlist.FollowUp, findLogin func(string) string) client.Fol
 // PersonEvidenceOut converts the evidence on one listed person.
 func PersonEvidenceOut(e stopview.Evidence) client.PersonEvidence {
 	lineOut := func(l stopview.Line) client.EvidenceLine {
-		return client.EvidenceLine{Side: string(l.Side), Kinds: MapOrNil(l.Kinds, kindOut), Text: AdviceOut(l.Text)}
+		return client.EvidenceLine{
+			Side: string(l.Side), Kinds: MapOrNil(l.Kinds, kindOut), Text: AdviceOut(l.Text), Agreement: string(l.Agreement),
+		}
+	}
+	noteOut := func(n stopview.Note) client.EvidenceNote {
+		return client.EvidenceNote{Kind: kindOut(n.Kind), Text: AdviceOut(n.Text)}
 	}
 	return client.PersonEvidence{
 		EntryIds: CastAll[string](e.Entries), Name: e.Name, Lines: Map(e.Lines, lineOut), Question: AdviceOut(e.Question()),
+		Notes: MapOrNil(e.Notes, noteOut),
 	}
 }
 

@@ -12,44 +12,48 @@ import (
 
 // Compare sets a traveller beside an entry, with the comparators of a search. A field that neither has is left out.
 func Compare(table *names.Table, t *watchlist.Traveller, e *watchlist.Entry) (out []watchlist.FieldComparison) {
-	add := func(field string, traveller, entry []string, agreement watchlist.Agreement) {
+	judge := func(ev watchlist.Evidence, isCompared bool) watchlist.FieldComparison {
+		return watchlist.FieldComparison{Agreement: stopview.Judge(ev, isCompared), Note: stopview.Explain(ev, e)}
+	}
+	unknown := watchlist.FieldComparison{Agreement: watchlist.AgreementUnknown}
+	add := func(field string, traveller, entry []string, judged watchlist.FieldComparison) {
 		traveller, entry = dropEmpty(traveller), dropEmpty(entry)
 		if len(traveller)+len(entry) > 0 {
 			out = append(out, watchlist.FieldComparison{
-				Field: field, Traveller: traveller, Entry: entry, Agreement: agreement,
+				Field: field, Traveller: traveller, Entry: entry, Agreement: judged.Agreement, Note: judged.Note,
 				Stated: len(traveller) > 0 && isStated(t, field),
 			})
 		}
 	}
 	shownNames := mapAll(t.Names, func(n string) watchlist.Name { return watchlist.Name{Kind: watchlist.NamePrimary, Full: n} })
 	add("name", t.Names, mapAll(e.Names, func(n watchlist.Name) string { return n.Full }),
-		stopview.Judge(score.NewNamesBy(table, shownNames).Compare(e.Names, false)))
+		judge(score.NewNamesBy(table, shownNames).Compare(e.Names, false)))
 
-	births := watchlist.AgreementUnknown
+	births := unknown
 	if born, err := watchlist.ParsePartialDate(t.Birth); err == nil {
-		births = stopview.Judge(score.CompareBirth(watchlist.Birth{From: born}, e.Births))
+		births = judge(score.CompareBirth(watchlist.Birth{From: born}, e.Births))
 	}
 	add("birth", []string{t.Birth}, mapAll(e.Births, formatBirth), births)
 	add("birth_place", []string{t.BirthPlace}, mapAll(e.Births, func(b watchlist.Birth) string { return b.Place }),
-		stopview.Judge(score.CompareBirthPlace(table, t.BirthPlace, e.Births)))
-	add("sex", []string{string(t.Sex)}, []string{string(e.Sex)}, stopview.Judge(score.CompareSex(t.Sex, e.Sex)))
+		judge(score.CompareBirthPlace(table, t.BirthPlace, e.Births)))
+	add("sex", []string{string(t.Sex)}, []string{string(e.Sex)}, judge(score.CompareSex(t.Sex, e.Sex)))
 	add("nationality", []string{string(t.Nationality)}, mapAll(e.Nationalities, func(c watchlist.Country) string { return string(c) }),
-		stopview.Judge(score.CompareNationality(t.Nationality, e.Nationalities)))
+		judge(score.CompareNationality(t.Nationality, e.Nationalities)))
 	add("father", []string{t.Parents.Father}, []string{e.Parents.Father},
-		stopview.Judge(score.CompareParents(table, watchlist.Parents{Father: t.Parents.Father}, e.Parents, e.Names)))
+		judge(score.CompareParents(table, watchlist.Parents{Father: t.Parents.Father}, e.Parents, e.Names)))
 	add("mother", []string{t.Parents.Mother}, []string{e.Parents.Mother},
-		stopview.Judge(score.CompareParents(table, watchlist.Parents{Mother: t.Parents.Mother}, e.Parents, e.Names)))
+		judge(score.CompareParents(table, watchlist.Parents{Mother: t.Parents.Mother}, e.Parents, e.Names)))
 
 	// An attachment does not say of which type a document is, so another number contradicts nothing.
 	shown := mapAll(t.Documents, func(d watchlist.TravellerDocument) watchlist.Document {
 		return watchlist.Document{Type: "other", Number: d.Number, Issuer: d.Issuer}
 	})
 	add("document", mapAll(shown, formatDocument), mapAll(e.Documents, formatDocument),
-		stopview.Judge(score.CompareDocument(shown, e.Documents)))
+		judge(score.CompareDocument(shown, e.Documents)))
 	// Only a person can compare these.
 	for _, d := range watchlist.DescriptionDetails {
 		if sharing.Identity.Shows(&d) {
-			add(d.Key, nil, []string{*d.Of(e)}, watchlist.AgreementUnknown)
+			add(d.Key, nil, []string{*d.Of(e)}, unknown)
 		}
 	}
 	return out

@@ -24,6 +24,8 @@ type Line struct {
 	Side  Side                     `json:"side"`
 	Kinds []watchlist.EvidenceKind `json:"kinds,omitempty"`
 	Text  watchlist.Advice         `json:"text"`
+	// Agreement tells what is the same from what is only similar. It is empty where nothing is judged.
+	Agreement watchlist.Agreement `json:"-"`
 }
 
 // Evidence is how a traveller compares with one listed person, over all that person's warrants.
@@ -33,6 +35,8 @@ type Evidence struct {
 	Name string `json:"name,omitempty"`
 	// Lines begin with what speaks against the lead.
 	Lines []Line `json:"lines"`
+	// Notes repeat what the lines say in brackets, for a table that has a row for each kind.
+	Notes []Note `json:"-"`
 	// Objection names the different face or birth for which a confirmation owes a reason. It is zero if there is none.
 	Objection watchlist.Advice `json:"objection,omitzero"`
 }
@@ -43,6 +47,7 @@ const resultMixed watchlist.ComparisonResult = 255
 // comparisons are all that were made with one listed person.
 type comparisons struct {
 	results []watchlist.ComparisonResults
+	notes   map[noteKey]watchlist.Advice
 	// isRecorded tells that the results of a search are among them, and isOutdated that the data of one were corrected since.
 	isRecorded, isOutdated bool
 }
@@ -60,8 +65,9 @@ func (c *comparisons) combineKind(i int) (best watchlist.ComparisonResult) {
 	return best
 }
 
-// WeighCandidates returns for each candidate of a search the evidence on its person.
-func WeighCandidates(candidates []watchlist.Candidate) []Evidence {
+// WeighCandidates returns for each candidate of a search the evidence on its person. Notes tell of an entry's names, births
+// and numbers, so only an entry that mayExplain admits gets any.
+func WeighCandidates(candidates []watchlist.Candidate, mayExplain func(*watchlist.Entry, watchlist.EvidenceKind) bool) []Evidence {
 	all := make([]Evidence, len(candidates))
 	for i := range candidates {
 		x := &candidates[i]
@@ -70,7 +76,7 @@ func WeighCandidates(candidates []watchlist.Candidate) []Evidence {
 		for j := range candidates {
 			other := &candidates[j]
 			if i == j || areDecidedTogether(x, other) {
-				c.results = append(c.results, Summarise(other.Evidence))
+				c.addCandidate(other, mayExplain)
 				entries = append(entries, other.Entry.ID)
 			}
 		}
@@ -78,6 +84,15 @@ func WeighCandidates(candidates []watchlist.Candidate) []Evidence {
 		all[i].Entries = entries
 	}
 	return all
+}
+
+func (c *comparisons) addCandidate(x *watchlist.Candidate, mayExplain func(*watchlist.Entry, watchlist.EvidenceKind) bool) {
+	c.results = append(c.results, Summarise(x.Evidence))
+	for _, ev := range x.Evidence {
+		if mayExplain(x.Entry, ev.Kind) {
+			c.addNote(ev.Kind, convertAgreement(Judge(ev, true), false), Explain(ev, x.Entry))
+		}
+	}
 }
 
 // areDecidedTogether reports whether two candidates are warrants of one person, and would be referred in the same way.
@@ -144,7 +159,11 @@ func (c *comparisons) addLead(l *Lead, papers Papers) {
 			results = watchlist.ComparisonResults{} // The search compared somebody else's photo or papers.
 		}
 		hasChanged := a.Correction != nil || l.Entry.Revision != search.Revision
-		results = updateResults(results, summariseFields(papers.Compare(new(a.Current()), l.Entry)), hasChanged)
+		fields := papers.Compare(new(a.Current()), l.Entry)
+		results = updateResults(results, summariseFields(fields), hasChanged)
+		for _, f := range fields {
+			c.addNote(findKind(f), convertAgreement(f.Agreement, f.Stated), f.Note)
+		}
 	}
 	c.results = append(c.results, results)
 	if !search.Results.IsZero() {

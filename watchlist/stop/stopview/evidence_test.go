@@ -55,3 +55,33 @@ func TestAnotherListedPersonLendsNoEvidence(t *testing.T) {
 		t.Errorf("%+v", all)
 	}
 }
+
+func TestLinesSayWhichAliasMatchedAndHowFarABirthIs(t *testing.T) {
+	entry := &watchlist.Entry{Names: []watchlist.Name{{Full: "Awa SOW"}, {Full: "Eva SO"}, {Kind: watchlist.NameWeak, Full: "Tata"}}}
+	name := func(code, place string) watchlist.Evidence {
+		return watchlist.Evidence{Kind: watchlist.EvidenceName, Code: code, Params: map[string]string{"name": place}}
+	}
+	birth := func(code, years string, llr float64) watchlist.Evidence {
+		return watchlist.Evidence{Kind: watchlist.EvidenceBirth, Code: code, LLR: llr, Params: map[string]string{"years": years}}
+	}
+	for want, ev := range map[string]watchlist.Evidence{
+		"Agrees: name":                  name("name_exact", "0"),
+		"Agrees: name (alias “Eva SO”)": name("name_exact", "1"),
+		"Differs: name":                 name("name_different", "1"),
+		"Similar: name (unreliable alias “Tata”, in part)": name("name_partial", "2"),
+		"Similar: date of birth (same day, 1 year apart)":  birth("birth_same_day_other_year", "1", 1),
+		"Differs: date of birth (11 years apart)":          birth("birth_different", "11", -2),
+	} {
+		weigh := func(mayExplain bool) Evidence {
+			candidates := []watchlist.Candidate{{Entry: entry, Evidence: []watchlist.Evidence{ev}}}
+			return WeighCandidates(candidates, func(*watchlist.Entry, watchlist.EvidenceKind) bool { return mayExplain })[0]
+		}
+		if got := weigh(true).Lines[0].Text.English; got != want {
+			t.Errorf("%q, want %q", got, want)
+		}
+		bare, _, _ := strings.Cut(want, " (")
+		if hidden := weigh(false); hidden.Lines[0].Text.English != bare || len(hidden.Notes) > 0 {
+			t.Errorf("a reader who may not see the entry gets %+v", hidden)
+		}
+	}
+}

@@ -35,6 +35,9 @@ func wordEvidence(c *comparisons) (e Evidence) {
 	for i, kind := range watchlist.ComparedKinds() {
 		result := c.combineKind(i)
 		kinds[result] = append(kinds[result], kind)
+		if note := c.notes[noteKey{kind, result}]; !note.IsZero() {
+			e.Notes = append(e.Notes, Note{Kind: kind, Text: note})
+		}
 		differs := result == watchlist.ResultDifferent
 		// A man's warrants may give him two births, but never two faces.
 		if kind == watchlist.EvidenceFace && (differs || result == resultMixed) {
@@ -49,7 +52,7 @@ func wordEvidence(c *comparisons) (e Evidence) {
 	if !c.isRecorded {
 		delete(kinds, watchlist.ResultNotCompared)
 	}
-	e.Lines = wordResults(kinds, c.isOutdated)
+	e.Lines = wordResults(kinds, e.Notes, c.isOutdated)
 	if !c.isRecorded {
 		e.Lines = append(e.Lines, Line{Side: NotCompared, Text: texts.Get("compared.unrecorded")})
 	}
@@ -60,24 +63,49 @@ func wordEvidence(c *comparisons) (e Evidence) {
 }
 
 // wordResults words the kinds that have each result. The likeness to a photo that may have been the wrong one supports no lead.
-func wordResults(kinds map[watchlist.ComparisonResult][]watchlist.EvidenceKind, isOutdated bool) (lines []Line) {
+func wordResults(kinds map[watchlist.ComparisonResult][]watchlist.EvidenceKind, notes []Note, isOutdated bool) (lines []Line) {
 	for _, words := range resultWords {
-		left := kinds[words.result]
+		left, agreement := kinds[words.result], findAgreement(words.result)
 		if len(left) > 0 && left[0] == watchlist.EvidenceFace && words.face != "" {
-			line := Line{Side: words.side, Kinds: left[:1], Text: texts.Get(words.face)}
+			line := Line{Side: words.side, Kinds: left[:1], Text: texts.Get(words.face), Agreement: agreement}
 			if isOutdated && line.Side == For {
-				line.Side = Undecided
+				line.Side, line.Agreement = Undecided, ""
 			}
 			lines = append(lines, line)
 			left = left[1:]
 		}
 		var names []watchlist.Advice
 		for _, kind := range left {
-			names = append(names, texts.Find("compared_kind", kind))
+			names = append(names, nameKind(kind, notes))
 		}
 		if len(left) > 0 && words.fields != "" {
-			lines = append(lines, Line{Side: words.side, Kinds: left, Text: texts.Get(words.fields, texts.List(names...))})
+			text := texts.Get(words.fields, texts.List(names...))
+			lines = append(lines, Line{Side: words.side, Kinds: left, Text: text, Agreement: agreement})
 		}
 	}
 	return lines
+}
+
+// findAgreement returns "" for a result that judges nothing.
+func findAgreement(result watchlist.ComparisonResult) watchlist.Agreement {
+	switch {
+	case result == watchlist.ResultSame:
+		return watchlist.AgreementSame
+	case result == watchlist.ResultSimilar:
+		return watchlist.AgreementSimilar
+	case result == resultMixed, isDifference(result):
+		return watchlist.AgreementDifferent
+	}
+	return ""
+}
+
+// nameKind names a kind of evidence, with its note in brackets.
+func nameKind(kind watchlist.EvidenceKind, notes []Note) watchlist.Advice {
+	name := texts.Find("compared_kind", kind)
+	for _, note := range notes {
+		if note.Kind == kind {
+			return texts.Same("%s (%s)").Fill(name, note.Text)
+		}
+	}
+	return name
 }

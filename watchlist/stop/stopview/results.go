@@ -71,11 +71,7 @@ func isDifference(r watchlist.ComparisonResult) bool {
 // summariseFields is Summarise for attached papers. One parent that differs makes the parents differ.
 func summariseFields(fields []watchlist.FieldComparison) (results watchlist.ComparisonResults) {
 	for _, f := range fields {
-		kind := watchlist.EvidenceKind(f.Field)
-		if f.Field == "father" || f.Field == "mother" {
-			kind = watchlist.EvidenceParents
-		}
-		i := slices.Index(watchlist.ComparedKinds(), kind)
+		i := slices.Index(watchlist.ComparedKinds(), findKind(f))
 		if i >= 0 && f.Agreement != watchlist.AgreementUnknown && !isDifference(results[i]) {
 			results[i] = convertAgreement(f.Agreement, f.Stated)
 		}

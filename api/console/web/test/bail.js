@@ -48,7 +48,7 @@ test('the second line says that it has met the same man again, and the stop goes
   await look(office, 'asked')
   await press(office, 'Même personne, libérée depuis')
   await look(office, 'free-again')
-  await press(office, 'Noter qu’il a été libéré')
+  await press(office, 'Noter que la personne a été libérée')
   await findBanner(office, 'appelez').waitFor({ state: 'detached' })
   await handOver(second)
 })

@@ -5,7 +5,7 @@ import { Cluster, portraits } from './cluster.js'
 import { signIn } from './firstsignin.js'
 import { windows } from './firstwindow.js'
 
-const plain = { name: 'Modou Lamine WEXOLAR', birth: '1984-05-14', photo: portraits[2] }
+const plain = { name: 'Modou Lamine WEXOLAR', alias: 'Pape ZORBAKANE', birth: '1984-05-14', photo: portraits[2] }
 const twice = { name: 'Ousmane QUAZTREB', birth: '1979-11-03', photo: portraits[1] }
 const foreign = { name: 'Karim VZOTHER', birth: '1990-02-21', photo: portraits[0] }
 
@@ -57,7 +57,8 @@ export async function openBorder(t) {
   await mali.entry(describe(foreign, { releasable_to: ['SEN'], contact: '+223 20 00 00 00' }), foreign.photo)
   await mali.vigie('partner', 'export', 'SEN', `${mali.dir}/SEN.feed`)
   await home.vigie('partner', 'import', `${mali.dir}/SEN.feed`)
-  await home.entry(describe(plain, { case_reference: 'RP 340/2026' }), plain.photo)
+  const names = [{ kind: 'primary', full: plain.name }, { kind: 'alias', full: plain.alias }]
+  await home.entry(describe(plain, { case_reference: 'RP 340/2026', names }), plain.photo)
   const first = await home.entry(describe(twice, { case_reference: 'RP 112/2025' }), twice.photo)
   await home.entry(describe(twice, { case_reference: 'RP 77/2026', action: 'refuse', same_person_as: first.id }))
   const browser = await browse(portraits[0], home.dir)

@@ -66,6 +66,28 @@ test('the first window of a stop', { skip: missing && `missing ${missing}` }, as
     await page.getByText('Personne n’attend').waitFor()
     await look('empty')
   })
+  await t.test('desk and second line name the alias that matched, and a birth that is a year off', async () => {
+    const [alias, year] = [`alias...${border.plain.alias}`, 'même jour, 1 an d\'écart']
+    const listRows = (at) => [`^Nom .*${alias}.*Concorde`, `1985.*1984.*${year}.*Proche`]
+      .map((name) => at.getByRole('row', { name: new RegExp(name, 'i') }))
+    await border.search(desk, { ...border.plain, name: border.plain.alias, birth: '1985-05-14' })
+    await checkFirstWindow(desk, 'desk-alias', (words, code, size) => {
+      const lines = [`Concorde.: nom \\(${alias}`, `Proche.: date de naissance \\(${year}`].map((text) => desk.getByText(new RegExp(text)))
+      const told = size.width > 360 ? listRows(desk) : lines
+      return [desk.getByText(words['action.arrest']).first(), desk.getByText('+221 33 800 00 00'), ...(code === 'fr' ? told : [])]
+    })
+    const { id } = await border.refer(desk)
+    await desk.getByRole('button', { name: 'Voyageur suivant' }).click()
+    await visit(`second/${id}`)
+    for (const row of listRows(stop)) await row.waitFor()
+    await checkComparison('alias')
+    await findButton(another).click()
+    await page.getByLabel('Empreintes').check()
+    await findButton('Enregistrer le verdict').click()
+    await findButton('Éviter un futur arrêt à tort').click()
+    await page.getByText('Sans document, c’est impossible').waitFor()
+    await look('clearance')
+  })
   await t.test('a plain lead', async () => {
     wanted = await refer(border.plain)
     await checkComparison('lead')
@@ -75,6 +97,22 @@ test('the first window of a stop', { skip: missing && `missing ${missing}` }, as
     namesake = await refer({ ...border.plain, photo: border.strangerPhoto })
     await stop.getByRole('row', { name: /Visage différent.*Diffère/ }).waitFor()
     await checkComparison('face')
+  })
+  await t.test('on a laptop each face is 280 px wide, and both are enlarged side by side', async () => {
+    const measureFaces = (within) => within.getByRole('button', { name: /^Photo d/ }).evaluateAll((faces) => faces.map((face) => {
+      const { width, top } = face.getBoundingClientRect()
+      return { width, top }
+    }))
+    for (const [within, least, open] of [[stop, 280], [page.getByRole('dialog'), 500, 'Agrandir côte à côte']]) {
+      if (open) await findButton(open).click()
+      const [traveller, listed] = await measureFaces(within)
+      assert.ok(traveller.width >= least, `a face is ${traveller.width} px wide`)
+      assert.deepEqual(listed, traveller)
+    }
+    await shot(page, 'stop-enlarged')
+    await accessible(page, 'enlarged faces')
+    await page.keyboard.press('Escape')
+    await page.getByRole('dialog').waitFor({ state: 'detached' })
   })
   await t.test('a partner’s entry', async () => {
     await refer(border.foreign)
@@ -112,7 +150,7 @@ test('the first window of a stop', { skip: missing && `missing ${missing}` }, as
     await checkFirstWindow(page, 'stop-prisoner', (words) => [
       ...listParts(words, 'order.hand_over', 'step.handover'),
       findButton(words['follow.do.handed_over']),
-      findButton(words['answer.not_same_person.X']),
+      findButton(words['verdict.not_same_person']),
     ])
     assert.deepEqual(await stop.locator('.main').allInnerTexts(), ['Remettre à une autorité'])
     await findButton('Autres actions').press('Enter')

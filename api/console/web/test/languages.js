@@ -40,7 +40,7 @@ for (const lang of ['en', 'pt']) {
     await open('nav.second')
     await page.locator('.list a.entry').first().click()
     await page.getByRole('heading', { name: wanted, level: 3 }).waitFor()
-    await press('answer.not_same_person.X')
+    await press('verdict.not_same_person')
     await label('ground.interview').check()
     await press('verdict.give')
     await page.locator('.taken').waitFor()

@@ -1,8 +1,8 @@
 // Finds the parts of the second line's queue and of a stop's page, in French.
 
 /** The verdicts' buttons, at the desk and at the second line. */
-export const same = /^(Même personne|C’est (lui|elle|cette personne))$/
-export const another = /^(Autre personne|Ce n’est pas (lui|elle|cette personne))$/
+export const same = /^Même personne$/
+export const another = /^Autre personne$/
 
 export const findRow = (page, hasText) =>
   page.getByRole('region', { name: /deuxième ligne/i }).getByRole('listitem').getByRole('link').filter({ hasText })

@@ -1,16 +1,16 @@
-<!-- Keeps an entry from stopping an innocent traveller again, or takes that back. -->
+<!-- Keeps an entry from stopping an innocent traveller again, or takes that back. Where that cannot be done, it says why. -->
 <script lang="ts">
-  import { ShieldCheck } from 'lucide'
-  import { Icon, Line, moment, session } from '../shell/kit'
+  import { ShieldCheck, ShieldOff } from 'lucide'
+  import { advice, Icon, Line, moment, type Schemas, session } from '../shell/kit'
   import Actions from '../ui/Actions.svelte'
   import DateField from '../ui/DateField.svelte'
   import Act from './Act.svelte'
   import { ahead, type Opened } from './record.svelte'
   import { t } from './words'
 
-  let { one }: { one: Opened } = $props()
+  let { one, record }: { one: Opened; record: Schemas['Adjudication'] } = $props()
   const form = $derived(one.clearance)
-  const known = $derived(one.record?.clearance)
+  const known = $derived(record.clearance)
 
   function open() {
     one.closeActs()
@@ -26,13 +26,17 @@
   {#if known.barred}<Line tone="warn">{t('clear.barred')}</Line>{/if}
   {#if known.unconfirmed}<Line tone="warn">{t('clear.unconfirmed')}</Line>{/if}
 {/if}
-{#if session.may('verdicts.decide') && !form.open}
+{#if !session.may('verdicts.decide')}
+  {#if !known}<Line icon={ShieldOff}>{t('clear.role')}</Line>{/if}
+{:else if !known && !record.instruction?.can_clear}
+  <Line icon={ShieldOff}>{record.cannot_clear ? advice(record.cannot_clear) : t('clear.changed')}</Line>
+{:else if !form.open}
   <Actions>
     <button type="button" class={{ quiet: known }} onclick={open}>
       {#if known}{t('clear.forget')}{:else}<Icon of={ShieldCheck} />{t('clear.remember')}{/if}
     </button>
   </Actions>
-{:else if session.may('verdicts.decide')}
+{:else}
   <Act title={t(known ? 'clear.forget' : 'clear.title')} label={t(known ? 'clear.forget' : 'clear.go')} isBusy={form.busy}
     problem={form.problem} save={() => (known ? one.forget() : one.clear())} cancel={() => one.closeActs()}>
     {#if !known}

@@ -4,12 +4,12 @@
   import type { Snippet } from 'svelte'
   import ComparisonTable from '../lead/details/ComparisonTable.svelte'
   import Evidence from '../lead/Evidence.svelte'
-  import Photos from '../lead/Photos.svelte'
   import { readFacts } from '../referral/facts'
   import type { Standing } from '../referral/standing'
   import { advice, country, Line, type Schemas } from '../shell/kit'
   import type { AttachedPhoto } from './attachment.svelte'
   import { convertRows, listUnshownEvidence, makeFaceRow, type Row } from './comparison'
+  import Faces from './Faces.svelte'
   import { type Known, listOtherTravellers } from './others'
   import OtherTraveller from './OtherTraveller.svelte'
   import { listNotes } from './warnings'
@@ -33,7 +33,6 @@
   }
   let { record, screen, subject, known = [], evidence = [], rows, faces, photos, receipt, isDecided, children }: Props = $props()
   const now = $derived(readFacts(record))
-  const probe = $derived(photos.find((photo) => !photo.ofDocument))
   const table = $derived([...makeFaceRow(record, evidence, faces.length > 0 && rows.length > 0), ...convertRows(rows)])
   const warrants = $derived(record.view?.warrants?.filter((warrant) => warrant.same_person).length ?? 0)
   const owner = $derived(now?.owner?.replace(/\(([A-Z]{3})\)$/, (_, code: string) => `(${country(code)})`))
@@ -42,7 +41,8 @@
   const contact = $derived(record.instruction?.order !== 'call_owner' && record.status !== 'not_same_person' && now?.contact)
 </script>
 
-<section class={['card traveller', { faceless: !faces.length && !photos.length, decided: isDecided }]} aria-label={t('record.sides')}>
+<section class={['card traveller', { faceless: !faces.length && !photos.length, paired: faces.length, decided: isDecided }]}
+  aria-label={t('record.sides')}>
   <header>
     <svelte:element this={screen === 'second' ? 'h3' : 'h2'} class="subject"><bdi>{subject}</bdi></svelte:element>
     {#if origin}<span class="hint">{origin}</span>{/if}
@@ -53,7 +53,7 @@
   </div>
   <div class="photos">
     {#if faces.length}
-      <Photos {faces} {receipt} probe={probe?.url} others={photos.filter((photo) => photo !== probe)} />
+      <Faces {faces} {receipt} {photos} />
     {:else}
       {#each photos as photo (photo.url)}
         <figure class="alone">
@@ -89,12 +89,26 @@
     .decided .photos :global(.pair) { grid-template-columns: repeat(2, minmax(0, 7.6rem)); }
   }
   @media (min-width: 44rem) {
-    section:not(.faceless) { display: grid; grid-template: auto auto 1fr auto / minmax(0, 5fr) minmax(0, 7fr); column-gap: 1rem; }
+    section:where(:not(.faceless)) { display: grid; grid-template: auto auto auto 1fr / minmax(0, 5fr) minmax(0, 7fr); column-gap: 1rem; }
     header { grid-area: 1 / 1 / 2 / 3; }
-    .photos { grid-area: 2 / 1; }
-    .facts { grid-area: 3 / 1; }
-    .table { grid-area: 2 / 2 / 4; }
+    .paired { position: relative; }
+    .paired header { min-height: 2.1rem; margin: 0; padding-inline-end: 12rem; }
+    .photos { grid-area: 3 / 1; }
+    .facts { grid-area: 4 / 1; }
+    .table { grid-area: 3 / 2 / 5; }
     .table :global(table) { font-size: var(--text-small); }
-    .favour { grid-area: 4 / 1 / 5 / 3; }
+    .favour { grid-area: 2 / 1 / 3 / 3; }
+  }
+  /* On a laptop each face is 280 px wide. The table follows below them, or stands beside them where it has the room. */
+  @media (min-width: 60rem) {
+    section.paired { display: block; }
+    .paired .photos { width: 35.5rem; max-width: 100%; }
+  }
+  @media (min-width: 84rem) {
+    section.paired { display: grid; grid-template-columns: 35.5rem minmax(0, 1fr); column-gap: .6rem; }
+  }
+  @media (min-width: 84rem) and (max-width: 99.99rem) {
+    .paired .table :global(:is(th, td)) { padding-inline: .2rem; font-size: .8rem; }
+    .paired .table :global(.result span) { position: absolute; width: 1px; height: 1px; overflow: hidden; clip-path: inset(50%); }
   }
 </style>

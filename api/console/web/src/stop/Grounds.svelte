@@ -31,7 +31,7 @@
   <p class="hint" id="{id}-hint">{t('verdict.note.hint')}</p>
 {/snippet}
 
-<Act title={nameAnswer(verdict, record, one.entry?.sex)} label={t(label)} isBusy={form.sending} problem={form.problem}
+<Act title={nameAnswer(verdict, record)} label={t(label)} isBusy={form.sending} problem={form.problem}
   save={() => form.give()} cancel={() => one.closeActs()}>
   {#if verdict === 'possible'}
     <p>{t('reopen.cost')}</p>

@@ -8,7 +8,7 @@
   import { t } from './words'
 
   // opened is the id of the stop whose page is open.
-  let { group, records, opened }: { group: Group; records: Schemas['Adjudication'][]; opened?: string } = $props()
+  let { group, records, opened }: { group: Group | 'elsewhere'; records: Schemas['Adjudication'][]; opened?: string } = $props()
   /** However many releases there are, those who wait stay in view. Each release that is noted brings the next. */
   const mostReleases = 2
   let showsAll = $state(false)

@@ -22,7 +22,13 @@
 </script>
 
 {#snippet rows(shown: readonly (typeof groups)[number][])}
-  {#each shown as group (group)}<Group {group} records={queue.list(group, (a) => postFilter.admits(a))} {opened} />{/each}
+  {#each shown as group (group)}
+    {const records = $derived(queue.list(group, (a) => postFilter.admits(a)))}
+    <!-- A discreet check waits for a verdict too, but its traveller is not among those whom the heading counts. -->
+    {const elsewhere = $derived(group === 'waiting' ? records.filter((a) => !isPresent(a)) : [])}
+    <Group {group} records={records.filter((a) => !elsewhere.includes(a))} {opened} />
+    <Group group="elsewhere" records={elsewhere} {opened} />
+  {/each}
 {/snippet}
 
 <header>

@@ -29,6 +29,7 @@
   const compares = $derived(isUndecided(record) && offered.length > 0)
   const canDeny = $derived(!compares && offered.length > 0 && !hasLeft(record))
   const canClear = $derived(record.instruction?.can_clear || record.clearance)
+  const isRuledOut = $derived(record.status === 'not_same_person' && !record.document && !record.object && !record.discreet)
   const isSaved = $derived(hasConfirmed(record) || (form.taken && isDismissal(record.status) && form.said === record.status))
   let absenceProblem = $state.raw<unknown>(null)
 
@@ -70,7 +71,7 @@
       <Actions><button type="button" onclick={() => one.openAct('free')}><Icon of={LockOpen} />{t('free.title')}</button></Actions>
     {/if}
     {#if decides}<Review {one} {record} />{/if}
-    {#if canClear}<Clearance {one} />{/if}
+    {#if canClear || isRuledOut}<Clearance {one} {record} />{/if}
     <!-- Another person under the same ticket may well be another traveller. -->
     {#if decides && record.instruction?.can_split && record.status === 'not_same_person'}
       <Actions><button type="button" onclick={() => one.openAct('split')}><Icon of={Fork} />{t('split.title')}</button></Actions>

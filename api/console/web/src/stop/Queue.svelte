@@ -85,4 +85,9 @@
     .list { border-inline-end: 1px solid var(--rule); scroll-padding: var(--gap); }
     .one:not(.none) { max-width: 72rem; padding: var(--gap) 1.25rem 2rem; }
   }
+  /* Beside an open stop the queue is narrow, so that both faces and the table fit on a laptop. */
+  @media (min-width: 60rem) and (max-width: 99.99rem) {
+    main.opened { grid-template-columns: 14rem minmax(0, 1fr); }
+    .opened .one { padding-inline: var(--gap); }
+  }
 </style>

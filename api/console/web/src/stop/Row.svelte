@@ -51,4 +51,8 @@
   small { display: block; color: var(--soft); font-size: .8rem; }
   .tags :global(.tags) { display: contents; }
   .tags :global(.mark) { padding-inline: .45rem; font-size: .75rem; }
+  /* In the narrow queue beside an open stop, the tags also take the room below the photo. */
+  @media (min-width: 60rem) and (max-width: 99.99rem) {
+    :global(.opened) .about > .tags { margin: .7rem 0 0 -3.1rem; }
+  }
 </style>

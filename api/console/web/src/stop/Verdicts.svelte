@@ -25,6 +25,6 @@
   {const key = $derived(`Alt+${verdicts.indexOf(verdict) + 1}`)}
   <button type="button" aria-pressed={one.verdict.verdict === verdict} aria-disabled={one.verdict.sending} aria-keyshortcuts={key}
     title={key} onclick={() => one.chooseVerdict(verdict)}>
-    <Icon of={icons[verdict]} />{nameAnswer(verdict, record, one.entry?.sex)}
+    <Icon of={icons[verdict]} />{nameAnswer(verdict, record)}
   </button>
 {/each}

@@ -1,4 +1,4 @@
-import type { ComparedRow } from '../lead/details/ComparisonTable.svelte'
+import { type ComparedRow, readAgreement } from '../lead/details/ComparisonTable.svelte'
 import { descriptionKeys } from '../lib/description'
 import type { Standing } from '../referral/standing'
 import { advice, country, date, listed, type Schemas, word } from '../shell/kit'
@@ -51,28 +51,27 @@ function formatValue(field: Row['field'], value: string): string {
 /** Words the rows for the table, with what differs first. */
 export function convertRows(rows: Row[]): ComparedRow[] {
   const ranks = { different: 0, similar: 1, same: 2, unknown: 3 }
-  return [...rows].sort((a, b) => ranks[a.agreement] - ranks[b.agreement]).map(({ field, agreement, stated, traveller, entry }) => {
+  return [...rows].sort((a, b) => ranks[a.agreement] - ranks[b.agreement]).map(({ field, agreement, stated, note, traveller, entry }) => {
     const format = (values: string[] = []) => values.map((value) => formatValue(field, value))
     const isDescription = !(field in labels)
-    return { label: nameField(field), isDescription, agreement, stated, traveller: format(traveller), entry: format(entry) }
+    const sides = { traveller: format(traveller), entry: format(entry) }
+    return { label: nameField(field), isDescription, agreement, stated, note: note && advice(note), ...sides }
   })
 }
 
 /** Makes the row of the face. Where the node compared none, there is such a row only if the reader can compare for himself. */
 export function makeFaceRow(record: Standing, evidence: Schemas['PersonEvidence'][], canCompare: boolean): ComparedRow[] {
-  const agreements: Record<string, ComparedRow['agreement']> = { for: 'same', against: 'different' }
   const line = findFaceLine(record, evidence)
-  if (line) return [{ label: t('sides.face'), agreement: agreements[line.side] ?? 'undecided', remark: advice(line.text) }]
+  if (line) return [{ label: t('sides.face'), agreement: readAgreement(line), remark: advice(line.text) }]
   return canCompare ? [{ label: t('sides.face'), agreement: 'unknown', remark: t('sides.face.yourself') }] : []
 }
 
 /** Returns the evidence without the lines that the table or the line of another traveller says already. */
 export function listUnshownEvidence(record: Standing, evidence: Schemas['PersonEvidence'][], rows: Row[]): Schemas['PersonEvidence'][] {
   const face = findFaceLine(record, evidence)
-  const differing = rows.filter((row) => row.agreement === 'different')
-  const kinds: string[] = differing.map(({ field }) => (field === 'father' || field === 'mother' ? 'parents' : field))
+  const findKind = ({ field }: Row) => (field === 'father' || field === 'mother' ? 'parents' : field)
   const isInTable = (line: Schemas['EvidenceLine']) =>
-    line === face || (line.side === 'against' && line.kinds?.every((kind) => kinds.includes(kind)))
+    line === face || line.kinds?.every((kind) => rows.some((row) => findKind(row) === kind && row.agreement === line.agreement))
   return evidence.map((person) => {
     const isOwn = person.entry_ids.includes(record.entry_id)
     return { ...person, lines: person.lines.filter((line) => !isRemark(line) && !(isOwn && isInTable(line))) }

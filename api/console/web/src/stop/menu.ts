@@ -28,7 +28,7 @@ function listCorrections(one: Opened, record: Adjudication, hasAttachment: boole
   const canSplit = record.instruction?.can_split || listLaterSearches(record).length > 0
   const canJoin = !canSplit && record.stop?.at_post && record.steps.some((step) => step.splits)
   const canDeny = hasLeft(record) && !isUndecided(record) && listVerdicts(record).includes('not_same_person')
-  const denial = nameAnswer('not_same_person', record, one.entry?.sex)
+  const denial = nameAnswer('not_same_person', record)
   return [
     canDeny && { label: denial, icon: Undo2, cost: t('deny.cost'), run: () => one.chooseVerdict('not_same_person') },
     record.instruction?.verdicts?.includes('possible') &&

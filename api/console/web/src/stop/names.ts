@@ -63,12 +63,9 @@ export function isSameName(first: string, second = ''): boolean {
   return sortWords(first) === sortWords(second)
 }
 
-/** Words a verdict as the answer to "is it he?". sex is the listed person's, if it is known. */
-export function nameAnswer(verdict: Schemas['Verdict'], record: Standing, sex?: Schemas['Sex']): string {
-  if (verdict === 'possible') return t('verdict.reopen')
-  if (record.document || verdict === 'inconclusive') return nameVerdict(verdict, true)
-  return t(`answer.${verdict}.${sex === 'M' || sex === 'F' ? sex : 'X'}`)
-}
+/** Words a verdict that the second line may give, as the desk does. */
+export const nameAnswer = (verdict: Schemas['Verdict'], record: Standing) =>
+  verdict === 'possible' ? t('verdict.reopen') : nameVerdict(verdict, !!record.document)
 
 /** Reports whether another lead gives the traveller an order that this record does not. */
 export function isLedByOther({ id, stop, instruction }: Standing): boolean {

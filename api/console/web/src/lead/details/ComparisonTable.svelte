@@ -1,5 +1,7 @@
 <!-- The traveller beside the entry, one row for each thing that can be compared. What differs is yellow. -->
 <script lang="ts" module>
+  import type { Schemas } from '../../lib/api'
+
   /** One row. With a remark, that stands in place of both sides' values. stated marks the traveller's as merely his word. */
   export type ComparedRow = {
     label: string
@@ -8,8 +10,15 @@
     entry?: string[]
     remark?: string
     stated?: boolean
+    /** Which alias matched, or how the two sides differ, in the node's words. */
+    note?: string
     /** A long text of the entry, which only a person can compare. It takes the whole row. */
     isDescription?: boolean
+  }
+
+  /** Returns how the node has judged what one of its lines is about. */
+  export function readAgreement(line?: Schemas['EvidenceLine']): ComparedRow['agreement'] {
+    return (line?.agreement as ComparedRow['agreement'] | undefined) ?? (line?.side === 'undecided' ? 'undecided' : 'unknown')
   }
 </script>
 
@@ -49,6 +58,7 @@
             <td>
               {#each row[side] ?? [] as value, i (i)}<div><bdi>{value}</bdi></div>{:else}–{/each}
               {#if side === 'traveller' && row.stated}<small>{t('sides.stated')}</small>{/if}
+              {#if side === 'entry' && row.note}<b class="how">{row.note}</b>{/if}
             </td>
           {/each}
         {/if}
@@ -71,6 +81,8 @@
   tbody th::first-letter { text-transform: uppercase; }
   /* It leaves the widths of the columns to the other rows. */
   .long { width: 0; min-width: 100%; white-space: pre-line; }
+  td div + div { margin-top: .25rem; }
+  .how { font-size: .9em; }
   .result { width: 1%; white-space: nowrap; }
   [data-agreement='unknown'] .result { color: var(--soft); }
   [data-agreement='different'] > * { background: var(--yellow); color: #000; font-weight: 700; }

@@ -3,12 +3,11 @@
   import { traveller } from '../../desk/traveller.svelte'
   import { descriptionKeys } from '../../lib/description'
   import { advice, country, date, type Schemas, word, wordBirths } from '../../shell/kit'
-  import ComparisonTable, { type ComparedRow } from './ComparisonTable.svelte'
+  import ComparisonTable, { type ComparedRow, readAgreement } from './ComparisonTable.svelte'
   import { t } from './words'
 
   type Kind = Schemas['EvidenceKind']
   let { warrants }: { warrants: Schemas['Candidate'][] } = $props()
-  const agreements: Record<string, ComparedRow['agreement']> = { for: 'same', against: 'different', undecided: 'undecided' }
   const kinds: Kind[] = ['face', 'name', 'birth', 'birth_place', 'document', 'nationality', 'sex', 'parents']
   const keep = (values: (string | undefined)[]) => [...new Set(values)].filter((value): value is string => !!value?.trim())
   const zone = $derived(traveller.answer?.lead.mrz)
@@ -30,12 +29,14 @@
 
   function makeRow(kind: Kind): ComparedRow[] {
     // Where a kind stands on several sides, the one that speaks for the traveller is shown.
-    const lines = warrants[0]?.person?.lines.filter((line) => line.kinds?.includes(kind)) ?? []
+    const { lines: all = [], notes = [] } = warrants[0]?.person ?? {}
+    const lines = all.filter((line) => line.kinds?.includes(kind))
     const line = lines.find(({ side }) => side === 'against') ?? lines[0]
-    const agreement = agreements[line?.side ?? ''] ?? 'unknown'
+    const agreement = readAgreement(line)
     const row = { label: t(`kind.${kind}`), agreement, traveller: keep(shown[kind] ?? []), entry: keep(listed[kind] ?? []) }
     if (agreement === 'unknown') return kind === 'name' || kind === 'birth' ? [row] : []
-    return [kind === 'face' ? { ...row, remark: advice(line!.text) } : row]
+    const note = notes.find((one) => one.kind === kind)
+    return [kind === 'face' ? { ...row, remark: advice(line!.text) } : { ...row, note: note && advice(note.text) }]
   }
 
   // Only a person can compare these.
