@@ -139,7 +139,8 @@ test('the tour is walked forwards by hand, and backwards without a touch on the 
     await step(false)
   }
   await press(/^Administrateur$/)
-  await findTasks(screen).getByText('Rien ne demande votre attention').waitFor()
+  const tasks = findTasks(screen)
+  await tasks.getByText('Rien ne demande votre attention').waitFor().catch(async () => assert.fail(await tasks.innerText()))
   await screen.getByRole('tab', { name: 'Contrôles récents' }).click()
   await screen.getByText(/^Victor Almeran · Remis/).waitFor()
 })
