@@ -153,7 +153,7 @@ test('a newer list of another service updates its persons, and names those who a
   assert.deepEqual([births, status, source], [[{ date: '1975' }], 'draft', { format: 'ftm', list: 'sea', id: 'boat-1' }])
   await page.getByRole('link', { name: 'Nuri Xawad' }).click()
   await page.getByRole('heading', { name: 'Nuri Xawad' }).waitFor()
-  await page.getByRole('tab', { name: /^Identité/ }).click()
+  await page.getByRole('tab', { name: 'Mandat' }).click()
   await page.getByText(/Importée de FollowTheMoney.*sea, boat-2/).waitFor()
   assert.deepEqual(wrong, [])
   await context.close()
