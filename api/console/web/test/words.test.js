@@ -45,6 +45,52 @@ test('no text states an identity, a share or a clearance', () => {
   }
 })
 
+/** Lists the texts of the Go code's tables as [language, key, text]. */
+async function readSharedTexts() {
+  const folder = join(root, 'internal/texts')
+  const texts = []
+  for (const file of (await readdir(folder, { recursive: true })).filter((name) => name.endsWith('.tsv'))) {
+    const [languages, ...rows] = (await readFile(join(folder, file), 'utf8')).trimEnd().split('\n').map((line) => line.split('\t'))
+    // A text that is its own key is a sentence of the API, which speaks as the command line does.
+    for (const row of rows) texts.push(...row.map((text, i) => [languages[i], `${file} ${row[0]}`, text === row[0] ? '' : text]))
+  }
+  return texts
+}
+
+/** Returns the words that the glossary refuses, by language. */
+async function readRivals() {
+  const glossary = await readFile(join(root, 'docs/reference/glossary.md'), 'utf8')
+  const rows = glossary.split('| never (')[1].split('\n\n')[0].split('\n').slice(2).map((row) => row.split('|')[4].split(';'))
+  const listWords = (i) => rows.flatMap((cells) => cells[i]?.split(',') ?? []).map((word) => word.trim()).filter(Boolean)
+  return { en: listWords(0), fr: listWords(1), pt: listWords(2) }
+}
+
+/** Takes from a text what is not read as words: commands, the names of settings and files, and the values to fill in. */
+const stripCode = (text) => text.replace(/vigie[ -][a-z][\w %-]*|\w+(?:[._]\w+)+|\{\w+[,}]|--[\w-]+/g, ' ').replaceAll("'", '’')
+
+test('no text has a rival of the glossary’s words', async () => {
+  const rivals = await readRivals()
+  assert.ok(rivals.en.includes('node') && rivals.fr.includes('nœud') && rivals.pt.includes('nó'))
+  const namesOfCommands = /^(node|nœud|nó|cluster|home|batch|lot|lote|alert|alerte|alerta)$/
+  const pronouns = /^(he|him|his|she|her|é ele|é ela)$/
+  const ownTexts = Object.entries({ fr, en, pt }).flatMap(([lang, words]) => Object.entries(words).map((pair) => [lang, ...pair]))
+  const allTexts = [...ownTexts, ...await readSharedTexts()]
+  const found = []
+  for (const [lang, words] of Object.entries(rivals)) {
+    const { default: tour } = await importSource(join(web, `demo/words/${lang}.ts`))
+    allTexts.push(...Object.entries(tour).map(([key, text]) => [lang, `demo ${key}`, text]))
+    const texts = allTexts.filter(([of]) => of === lang).map(([, key, text]) => [key, stripCode(text)])
+    for (const word of words) {
+      const pattern = new RegExp(`(?<!\\p{L})${word}(s|es)?(?!\\p{L})`, 'iu')
+      // The tour tells of certain men and women.
+      const isAllowed = (key) =>
+        (key.startsWith('cli.tsv') && namesOfCommands.test(word)) || (key.startsWith('demo') && pronouns.test(word))
+      found.push(...texts.filter(([key, text]) => pattern.test(text) && !isAllowed(key)).map(([key]) => `${lang} ${key}: ${word}`))
+    }
+  }
+  assert.deepEqual(found, [])
+})
+
 test('whatever the matcher can say has words here', async () => {
   const codes = []
   for (const dir of ['matcher', 'matcher/score']) {

@@ -112,7 +112,7 @@ export default {
   'clear.changed': 'La fiche a changé ou disparu depuis la comparaison : on ne peut pas mettre ce voyageur hors de cause.',
   'clear.role': 'Seul un superviseur peut éviter à ce voyageur un futur arrêt à tort.',
   'reports.why':
-    'Quand quelqu’un se prononce dans un pays sur la fiche d’un autre, le propriétaire de la fiche en est averti. ' +
+    'Quand quelqu’un se prononce dans un pays sur la fiche d’un autre, le service signalant en est averti. ' +
     'Il en accuse réception dans les 12 heures.',
   'reports.received': 'Reçus : nos fiches à l’étranger',
   'reports.sent': 'Envoyés : les fiches des partenaires ici',
