@@ -149,6 +149,12 @@ test('an officer who disputes a confirmation at the desk is told to keep the tra
   await page.locator('main').getByText('Gardez le voyageur au poste').waitFor()
   await page.evaluate(() => scrollTo(0, 0))
   await inspect(page, '4-dissent-desk')
+  await press(page, 'Voyageur suivant')
+  await page.getByRole('link', { name: 'Mon service' }).click()
+  const row = page.locator('.shift li', { hasText: 'VORLAXE' })
+  await row.getByRole('link', { name: 'Changer de verdict' }).waitFor()
+  assert.doesNotMatch(await row.innerText(), /À vous de comparer/)
+  assert.equal(await row.getByRole('button', { name: 'J’ai lu' }).count(), 0)
 })
 
 test('every way past a lead is reported, also when the node is away', async () => {
