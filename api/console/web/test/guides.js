@@ -120,7 +120,7 @@ async function editPerson(tab, values, shown) {
 
 async function changeMany(link, button) {
   await follow(link)
-  if (link === 'many.end') await press(/^Levé/)
+  if (link === 'entry.withdraw') await press(/^Levé/)
   await fill({ reason: 'Ordonnance du juge' })
   await press('many.preview')
   await press(button)
@@ -193,12 +193,12 @@ const keeper = {
     await fill({ 'entries.words': '', 'entries.case': `ENQ ${n}` })
     await press('table.search')
     await see('Cette personne')
-    await changeMany('many.end', 'Retirer 1 fiche')
+    await changeMany('entry.withdraw', 'Retirer 1 fiche')
     await follow('many.show')
     await see('many.written')
     await inspect('batch')
     await page.getByRole('checkbox', { name: /XOLBADJI/ }).check()
-    await changeMany('many.relist', 'Réinscrire 1 fiche')
+    await changeMany('relist.go', 'Réinscrire 1 fiche')
     await open('nav.entries')
     await press('export.open')
     await see(/^\d+ fiches à exporter/)

@@ -106,9 +106,9 @@
   {#if selection && mayHold(selection, false)}
     <a class="button" href={to('entries', 'many/share')}>{t('entries.share')}</a>
     {#if selection.persons}<a class="button" href={to('entries', 'due/selected')}>{t('entries.assess')}</a>{/if}
-    <a class="button" href={to('entries', 'many/end')}>{t('many.end')}</a>
+    <a class="button" href={to('entries', 'many/end')}>{t('entry.withdraw')}</a>
   {/if}
-  {#if selection && mayHold(selection, true)}<a class="button" href={to('entries', 'many/relist')}>{t('many.relist')}</a>{/if}
+  {#if selection && mayHold(selection, true)}<a class="button" href={to('entries', 'many/relist')}>{t('relist.go')}</a>{/if}
   {#if selection?.filter.batch}<a class="button" href={to('entries', 'many/undo')}>{t('many.part')}</a>{/if}
   <button type="button" onclick={() => (isExporting = true)}>{t('entries.sheet')}</button>
 {/snippet}

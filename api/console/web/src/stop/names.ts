@@ -6,8 +6,9 @@ import { advice, age, country, lang, moment, type Schemas, session } from '../sh
 import { findStart } from './triage'
 import { t } from './words'
 
-/** Names an account by its login. Where the node knows none, as for an edge post's, the end of the id tells accounts apart. */
-export const nameAccount = (id: string, login: string | undefined) => login ?? `…${id.slice(-6)}`
+/** Names an account by its login, without its edge post, which the record names. Failing that, the end of the id tells accounts apart. */
+export const nameAccount = (id: string, login: string | undefined) => (id.includes('/') ? login?.replace(/^.*?\//, '') : login) ??
+  `…${id.slice(-6)}`
 
 /** Reports whether a record was closed because its passenger never came. */
 export const isAbsent = ({ status, steps }: Schemas['Adjudication']) =>

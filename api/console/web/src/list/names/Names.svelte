@@ -42,10 +42,11 @@
     </Shown>
   {/if}
 </section>
-<h2>{t('family.changes')}</h2>
+<h2>{t('audit.changes')}</h2>
 <Shown of={changes}>
   {#snippet children(l)}
-    <Table label={t('family.changes')} heads={[t('family.spellings'), t('column.status'), t('family.by'), t('family.why'), t('actions')]} rows={l.items} key={(c) => c.number} none={t('family.nochanges')}>
+    <Table label={t('audit.changes')} heads={[t('family.spellings'), t('column.status'), t('family.by'), t('family.why'), t('actions')]}
+      rows={l.items} key={(c) => c.number} none={t('family.nochanges')}>
       {#snippet row(c)}
         <th scope="row"><bdi>{about(c)}</bdi></th>
         <td><Tag tone={c.in_force ? 'good' : c.status === 'proposed' ? 'warn' : 'plain'}>{t(`family.${c.status}`)}</Tag></td>

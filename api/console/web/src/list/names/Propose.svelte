@@ -4,14 +4,8 @@
 
   let { done, close }: { done: () => Promise<void>; close: () => void } = $props()
   const sending = new Sending()
-  let kind = $state('add')
-  let part = $state('surname')
-  let spellings = $state('')
-  let family = $state('')
-  let change = $state('')
-  let source = $state('')
-  let justification = $state('')
-  let shared = $state(false)
+  const form = $state({ kind: 'add', part: 'surname', spellings: '', family: '', change: '', source: '', justification: '', shared: false })
+  const { kind, part, spellings, family, change, source, justification, shared } = $derived(form)
   let seen = $state.raw<{ of: string; preview: Schemas['FamilyPreview'] } | null>(null)
 
   const body = $derived({
@@ -37,14 +31,16 @@
 </script>
 
 <Ask title={t('family.propose')} go={t(ready ? 'family.propose' : 'family.try')} {sending} submit={propose} {close}>
-  <Input label={t('staff.change')} at="/kind" bind:value={kind}
+  <Input label={t('staff.change')} at="/kind" bind:value={form.kind}
     options={(['add', 'extend', 'withdraw'] as const).map((k) => [k, t(`family.kind.${k}`)])} />
-  {#if kind === 'add'}<Input label={t('family.part')} at="/part" bind:value={part} options={(['surname', 'given'] as const).map((k) => [k, t(`family.${k}`)])} />{/if}
-  {#if kind === 'extend'}<Input label={t('family.known')} at="/family" bind:value={family} maxlength={60} />{/if}
-  {#if kind === 'withdraw'}<Input label={t('family.number')} at="/change" bind:value={change} inputmode="numeric" />
-  {:else}<Input label={t('family.spellings')} at="/spellings" bind:value={spellings} spellcheck="false" hint={t('family.spellings.hint')} />{/if}
-  <Input label={t('family.source')} at="/source" bind:value={source} maxlength={1000} hint={t('family.source.hint')} />
-  <Input label={t('family.why')} at="/justification" bind:value={justification} maxlength={1000} hint={t('reason.hint')} />
-  {#if kind !== 'withdraw'}<label class="check"><input type="checkbox" bind:checked={shared} /> {t('family.shared')}</label>{/if}
+  {#if kind === 'add'}<Input label={t('family.part')} at="/part" bind:value={form.part}
+    options={(['surname', 'given'] as const).map((k) => [k, t(`family.${k}`)])} />{/if}
+  {#if kind === 'extend'}<Input label={t('family.known')} at="/family" bind:value={form.family} maxlength={60} />{/if}
+  {#if kind === 'withdraw'}<Input label={t('family.number')} at="/change" bind:value={form.change} inputmode="numeric" />
+  {:else}<Input label={t('family.spellings')} at="/spellings" bind:value={form.spellings}
+    spellcheck="false" hint={t('family.spellings.hint')} />{/if}
+  <Input label={t('family.source')} at="/source" bind:value={form.source} maxlength={1000} hint={t('family.source.hint')} />
+  <Input label={t('family.why')} at="/justification" bind:value={form.justification} maxlength={1000} hint={t('reason.hint')} />
+  {#if kind !== 'withdraw'}<label class="check"><input type="checkbox" bind:checked={form.shared} /> {t('family.shared')}</label>{/if}
   {#if ready && seen}<Effect of={seen.preview} />{/if}
 </Ask>
