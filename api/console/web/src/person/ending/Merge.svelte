@@ -129,5 +129,5 @@
   .search { display: grid; grid-template-columns: 1fr auto; gap: .5rem; align-items: end; }
   .search button { margin-bottom: var(--pad); }
   table { width: 100%; margin-top: .6rem; table-layout: fixed; font-size: .9rem; }
-  table :is(th, td) { white-space: normal; overflow-wrap: anywhere; }
+  table :is(th, td) { padding-inline: 0 .3rem; white-space: normal; overflow-wrap: anywhere; }
 </style>
