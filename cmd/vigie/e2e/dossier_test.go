@@ -28,7 +28,7 @@ func testE2EL28PrivacyDossier(t *testing.T, c *clustertest.Cluster) {
 	must(t, err)
 	page := string(b)
 	for _, want := range []string{
-		"DPAF, Dakar", "BP 12, Dakar", "contrôle frontalier", "passeur", "effacée au bout de 30 jours", shipped.Version(),
+		"DPAF, Dakar", "BP 12, Dakar", "contrôle frontalier", "passeur", "effacée au bout de 30 jours",
 		"Afrique de l&#39;Ouest", "Aucun pays partenaire", "À compléter avant le dépôt", "node1", "Personnes qui demandent", "dossier-gate",
 	} {
 		if !strings.Contains(page, want) {
@@ -37,6 +37,9 @@ func testE2EL28PrivacyDossier(t *testing.T, c *clustertest.Cluster) {
 	}
 	var facts dossier.Privacy
 	must(t, json.Unmarshal([]byte(v.ok("dossier", "privacy", "--json", "--controller", "x")), &facts))
+	if strings.Contains(page, shipped.Version()) || facts.Calibration.Version != shipped.Version() {
+		t.Errorf("the calibration's id belongs in the facts, which have %q, and not on the page", facts.Calibration.Version)
+	}
 	if facts.TargetFPIR != 0.01 || len(facts.Calibration.Groups) == 0 || facts.Calibration.Groups[0].Persons == 0 || len(facts.Members) != c.Len() || len(facts.Todo) != 3 || facts.Roles[2].Accounts == 0 {
 		t.Errorf("%+v", facts)
 	}
