@@ -77,7 +77,7 @@ const steps = [
     await findTasks(screen).getByText(/lagune ne répond plus/).waitFor()
     await press('Suite')
     await seeLead(/Victor Almeran/)
-    await see(/Coupé/)
+    await see(/Sans liaison depuis/)
     await press('Suite')
     await see('Pas encore transmis')
     if (isActive) await giveVerdict(same)
