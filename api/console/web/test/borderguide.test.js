@@ -1,0 +1,4 @@
+// size: medium
+import { runInBrowser } from './suite.js'
+
+await runInBrowser('./borderguide.js')
