@@ -142,7 +142,7 @@ test('the tour is walked forwards by hand, and backwards without a touch on the 
   const tasks = findTasks(screen)
   await tasks.getByText('Rien ne demande votre attention').waitFor().catch(async () => assert.fail(await tasks.innerText()))
   await screen.getByRole('tab', { name: 'Contrôles récents' }).click()
-  await screen.getByText(/^Victor Almeran · Remis/).waitFor()
+  await screen.getByText(/^Victor Almeran · Remis/).nth(1).waitFor() // He was arrested on each walk.
 })
 
 test('a step that is left halfway disturbs no other', async () => {
