@@ -35,11 +35,6 @@
     showAnswer()
   }
 
-  function stopTap(e: Event) {
-    if (unread.isActive) e.preventDefault() // A link would still be followed.
-    unread.stopTap(e)
-  }
-
   function showAnswer() {
     const answer = document.querySelector<HTMLElement>('.verdict .problem') ?? document.querySelector<HTMLElement>('.verdict .taken')
     // The ticket heads the screen, beside the warnings.
@@ -54,7 +49,7 @@
   {:else}<button type="button" class={look} aria-disabled={unread.isActive} {onclick}>{label}</button>{/if}
 {/snippet}
 
-<div class="go" role="presentation" onclickcapture={stopTap}>
+<div class="go" role="presentation" onclickcapture={unread.stopTap}>
   {@render children?.()}
   {#if stops.length}
     <fieldset class="same-traveller">

@@ -1,7 +1,6 @@
 <script lang="ts">
   import { advice, age, Banner, begin, colon, country, Icon, moment, Problem, session, word } from '../shell/kit'
-  import { looks } from './looks'
-  import { openStates, type State, states } from './passenger.svelte'
+  import { looks, openStates, type State, states } from './passenger.svelte'
   import Row from './Row.svelte'
   import { screening } from './screening.svelte'
   import { t } from './words'

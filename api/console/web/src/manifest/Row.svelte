@@ -7,8 +7,7 @@
   import { findOverride } from '../referral/standing'
   import { advice, colon, Tag, word } from '../shell/kit'
   import Absent from '../stop/Absent.svelte'
-  import { looks } from './looks'
-  import type { Passenger } from './passenger.svelte'
+  import { looks, type Passenger } from './passenger.svelte'
   import Remarks from './Remarks.svelte'
   import { t } from './words'
 

@@ -1,3 +1,4 @@
+import { ArrowRight, CircleQuestionMark, type IconNode, TriangleAlert, Users } from 'lucide'
 import type { Answer } from '../desk/answer.svelte'
 import { desk } from '../desk/desk.svelte'
 import type { Form } from '../desk/form.svelte'
@@ -7,6 +8,7 @@ import { Check } from '../lead/check.svelte'
 import { listReferable } from '../referral/referral'
 import { isDismissal, readStage } from '../referral/standing'
 import { date, type Schemas, to } from '../shell/kit'
+import type { Tone } from '../ui/tone'
 import { t } from './words'
 
 /** The states in which a passenger needs something from the officer, and would be lost with the manifest. */
@@ -14,6 +16,16 @@ export const openStates = ['refer', 'not_screened', 'need_more'] as const
 /** What a passenger needs, the most urgent first. `warned` has no lead, but a remark. */
 export const states = ['ordered', ...openStates, 'waiting', 'done', 'warned', 'none'] as const
 export type State = (typeof states)[number]
+
+/** The icon and the tone of a passenger's state, in a row and in the banner. */
+export const looks: Record<Exclude<State, 'warned' | 'none'>, [IconNode, Tone]> = {
+  ordered: [TriangleAlert, 'danger'],
+  refer: [TriangleAlert, 'danger'],
+  not_screened: [TriangleAlert, 'warn'],
+  need_more: [CircleQuestionMark, 'calm'],
+  waiting: [Users, 'calm'],
+  done: [ArrowRight, 'plain'],
+}
 
 /** Gives the words of a text as a document's lines spell them. */
 const spellWords = (text: string) => text.normalize('NFD').toUpperCase().replace(/[^A-Z\d\s-]/g, '').split(/[\s-]+/).filter(Boolean)

@@ -7,7 +7,7 @@
 
   let { found }: { found: Schemas['ObjectFinding'] } = $props()
   const person = $derived([
-    found.names[0]?.full ?? t('objects.unnamed'), ...found.births.map((b) => date(b.date)), t(`category.${found.category}`),
+    found.names[0]?.full ?? t('lead.nameless'), ...found.births.map((b) => date(b.date)), t(`category.${found.category}`),
   ])
 
   /** Opens the traveller's form. The last traveller's "no lead" must not pass for this person's, but an open lead is never dropped. */

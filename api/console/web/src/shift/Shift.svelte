@@ -55,7 +55,7 @@
       {/each}
       {#if referrals.current && referrals.items?.length === 0}
         <Empty icon={Users}>
-          <p>{t('shift.none')} {t('shift.none.more')}</p>
+          <p>{t('shift.none')}</p>
           <a class="button" href={to('search')}>{t('shift.back')}</a>
         </Empty>
       {:else if !referrals.items && session.reachable}

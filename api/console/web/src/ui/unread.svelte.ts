@@ -6,7 +6,9 @@ export function guardUnread(watch: () => unknown) {
   const guard = $state({
     isActive: true,
     stopTap(e: Event) {
-      if (guard.isActive) e.stopPropagation()
+      if (!guard.isActive) return
+      e.stopPropagation()
+      e.preventDefault() // A link would still be followed.
     },
   })
   $effect.pre(() => {

@@ -4,7 +4,6 @@ export default {
   'objects.more': 'Outras fichas citam este objeto: ligue à segunda linha.',
   'objects.unreadable': 'Nada foi procurado. Escreva um só nome ou número, completo.',
   'objects.person': 'Pessoa ligada',
-  'objects.unnamed': 'Não nomeada',
   'objects.owner': 'Serviço emissor',
   'objects.found': 'Objeto assinalado',
   'objects.user': 'Controlar quem o utiliza',

@@ -6,7 +6,6 @@ export default {
   'shift.skipped': 'Skipped leads and questions',
   'shift.list.waiting': 'At the second line',
   'shift.list.decided': 'Decided',
-  'shift.none': 'You have given no verdict.',
   'shift.compare': 'Compare with the traveller who waits at the second line.',
   'shift.back': 'Back to the desk',
   'shift.list.colleagues': 'Finished by your colleagues ({n})',
@@ -19,5 +18,5 @@ export default {
   'stranded.sent': 'Sent, without the traveller’s photo and data: tell the supervisor who it is.',
   'stranded.known': 'The second line had already received it.',
   'stranded.refused': 'It can no longer be sent. Tell the supervisor, and search the traveller again.',
-  'shift.none.more': 'The travellers whom you refer will appear here, with the decision on each.',
+  'shift.none': 'The travellers whom you refer will appear here, with the decision on each.',
 }

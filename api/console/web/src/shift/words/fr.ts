@@ -6,7 +6,6 @@ export default {
   'shift.skipped': 'Pistes et questions laissées',
   'shift.list.waiting': 'En deuxième ligne',
   'shift.list.decided': 'Décidées',
-  'shift.none': 'Vous n’avez donné aucun verdict.',
   'shift.compare': 'Comparez avec le voyageur qui attend en deuxième ligne.',
   'shift.back': 'Retour au guichet',
   'shift.list.colleagues': 'Terminées par vos collègues ({n})',
@@ -19,5 +18,5 @@ export default {
   'stranded.sent': 'Envoyée, sans la photo ni les données du voyageur : dites au superviseur de qui il s’agit.',
   'stranded.known': 'La deuxième ligne l’avait déjà reçue.',
   'stranded.refused': 'Elle ne peut plus être envoyée. Prévenez le superviseur, et cherchez de nouveau le voyageur.',
-  'shift.none.more': 'Les voyageurs que vous envoyez en deuxième ligne apparaîtront ici, avec la décision.',
+  'shift.none': 'Les voyageurs que vous envoyez en deuxième ligne apparaîtront ici, avec la décision.',
 }

@@ -6,7 +6,6 @@ export default {
   'shift.skipped': 'Pistas e perguntas deixadas',
   'shift.list.waiting': 'Na segunda linha',
   'shift.list.decided': 'Decididas',
-  'shift.none': 'Não deu nenhum veredicto.',
   'shift.compare': 'Compare com o viajante que espera na segunda linha.',
   'shift.back': 'Voltar ao balcão',
   'shift.list.colleagues': 'Concluídas pelos colegas ({n})',
@@ -19,5 +18,5 @@ export default {
   'stranded.sent': 'Enviada, sem a foto nem os dados do viajante: diga ao supervisor de quem se trata.',
   'stranded.known': 'A segunda linha já a tinha recebido.',
   'stranded.refused': 'Já não pode ser enviada. Avise o supervisor e pesquise de novo o viajante.',
-  'shift.none.more': 'Os viajantes que enviar à segunda linha aparecem aqui, com a decisão.',
+  'shift.none': 'Os viajantes que enviar à segunda linha aparecem aqui, com a decisão.',
 }
