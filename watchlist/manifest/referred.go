@@ -20,7 +20,9 @@ func (p *Person) WasReferredAs(t *watchlist.Traveller) bool {
 		return false
 	}
 	for _, d := range p.Documents {
-		hasNumber := func(shown watchlist.TravellerDocument) bool { return docnum.Normalise(shown.Number) == docnum.Normalise(d.Number) }
+		hasNumber := func(shown watchlist.TravellerDocument) bool {
+			return docnum.Normalise(shown.Number) == docnum.Normalise(d.Number)
+		}
 		if !slices.ContainsFunc(t.Documents, hasNumber) {
 			return false
 		}
