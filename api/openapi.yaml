@@ -12117,6 +12117,7 @@ components:
         posts: {type: array, items: {$ref: '#/components/schemas/InventoryRecipient'}}
         partners: {type: array, items: {$ref: '#/components/schemas/InventoryRecipient'}}
         policy: {$ref: '#/components/schemas/SharingPolicy'}
+        policy_decider: {type: string, description: 'The name of the person who decided the policy. Absent if it was no account.'}
 
     InventoryRecipient:
       description: A program with a valid API key, an edge post or a partner.

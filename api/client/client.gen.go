@@ -6556,8 +6556,11 @@ type Inventory struct {
 	ByLegalBasis map[string]int       `json:"by_legal_basis"`
 	Partners     []InventoryRecipient `json:"partners,omitempty,omitzero"`
 	Policy       SharingPolicy        `json:"policy"`
-	Posts        []InventoryRecipient `json:"posts,omitempty,omitzero"`
-	Programs     []InventoryRecipient `json:"programs,omitempty,omitzero"`
+
+	// PolicyDecider The name of the person who decided the policy. Absent if it was no account.
+	PolicyDecider string               `json:"policy_decider,omitempty,omitzero"`
+	Posts         []InventoryRecipient `json:"posts,omitempty,omitzero"`
+	Programs      []InventoryRecipient `json:"programs,omitempty,omitzero"`
 }
 
 // InventoryRecipient A program with a valid API key, an edge post or a partner.

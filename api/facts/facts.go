@@ -1,6 +1,7 @@
 package facts
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -114,7 +115,7 @@ func addPartnerFacts(in *client.Inventory, out *dossier.Privacy) {
 		return
 	}
 	policy := in.Policy
-	out.Policy = dossier.Policy{Revision: policy.Revision, By: policy.DecidedBy, At: policy.DecidedAt}
+	out.Policy = dossier.Policy{Revision: policy.Revision, By: cmp.Or(in.PolicyDecider, policy.DecidedBy), At: policy.DecidedAt}
 	for _, g := range policy.Grants {
 		what := make([]string, 0, 5)
 		for _, k := range g.Categories {

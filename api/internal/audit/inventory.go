@@ -104,7 +104,7 @@ func (h *Inventory) listPartners(ctx context.Context, out *client.Inventory) err
 	policy, _ := read.(gen.GetSharingPolicy200JSONResponse)
 	out.Policy = client.SharingPolicy(policy)
 	if u, err := h.Node.Accounts.User(watchlist.UserID(policy.DecidedBy)); err == nil {
-		out.Policy.DecidedBy = cmp.Or(u.FullName, u.Login) // The papers name a person, and no id.
+		out.PolicyDecider = cmp.Or(u.FullName, u.Login)
 	}
 	return errors.Join(errPartners, errPolicy)
 }
