@@ -4,7 +4,6 @@ import (
 	"encoding/json"
 	"path/filepath"
 	"regexp"
-	"strings"
 	"testing"
 	"time"
 
@@ -53,7 +52,7 @@ func TestOneLanguage(t *testing.T) {
 				who = second
 			}
 			_, stdout, stderr := who.run(t.Context(), "", args...)
-			out := strings.ReplaceAll(stdout+stderr, "operator of", "") // That is the label of a key.
+			out := stdout + stderr
 			for other, words := range telltales {
 				if words.MatchString(out) != (other == language) {
 					t.Errorf("%v in %q: words of %s: %q\n%s", args[:2], locale, other, words.FindAllString(out, -1), out)

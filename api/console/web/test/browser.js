@@ -165,6 +165,9 @@ export async function shot(page, name, { element = page, ...options } = {}) {
   await unblur()
 }
 
+/** Lists the keys of what the device keeps. The mark of a thin link is left out, since a busy machine looks like one. */
+export const listKeptKeys = (page) => page.evaluate(() => Object.keys(localStorage).filter((key) => key !== 'thin').sort())
+
 export const press = (page, name) => page.getByRole('button', { name, exact: true }).click()
 /** Opens a screen of the console by its address, without loading the page anew. */
 export const visit = (page, at) => page.evaluate((at) => (location.hash = `#/${at}`), at)

@@ -1,7 +1,7 @@
 // An officer on the smallest phone refers travellers, while a supervisor decides through the API and the list changes.
 import assert from 'node:assert/strict'
 import { afterEach, test } from 'node:test'
-import { accessible, fits, press, shot } from './browser.js'
+import { accessible, fits, listKeptKeys, press, shot } from './browser.js'
 import { portraits } from './cluster.js'
 import { chooseInMenu, unfoldNotice } from './stop.js'
 import { makeZone, passports, scan } from './wedge.js'
@@ -193,7 +193,7 @@ test('every way past a lead is reported, also when the node is away', async () =
   await page.getByRole('heading', { name: fr.title }).waitFor()
   await expectSkips(6)
   // This officer has taken over the referral that a colleague left open.
-  assert.deepEqual(await page.evaluate(() => Object.keys(localStorage).sort()), ['acknowledged', 'lang'])
+  assert.deepEqual(await listKeptKeys(page), ['acknowledged', 'lang'])
 })
 
 test('a hit says when its list is old, and gives no order on an entry that the node does not know', async () => {

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict'
 import { readdirSync, readFileSync } from 'node:fs'
 import { test } from 'node:test'
-import { accessible, fits, shot, sizes, tablet } from './browser.js'
+import { accessible, fits, listKeptKeys, shot, sizes, tablet } from './browser.js'
 import { enter, fr, password, seated, until, world } from './world.js'
 
 test('the sign-in can be used before the scripts are here, and keeps what is typed', async () => {
@@ -123,8 +123,8 @@ test('the console opens while its node is away, and keeps nothing about anybody'
   await page.getByRole('button', { name: 'Se déconnecter' }).click()
   await page.getByRole('heading', { name: fr.title }).waitFor()
   assert.deepEqual((await kept()).filter((path) => !/^\/(assets\/.*|icon\.svg)?$/.test(path)), [])
-  const rest = await page.evaluate(async () => ({ local: Object.keys(localStorage).sort(), session: sessionStorage.length, databases: (await indexedDB.databases()).length }))
-  assert.deepEqual(rest, { local: ['lang', 'nodes'], session: 0, databases: 0 })
+  const rest = await page.evaluate(async () => ({ session: sessionStorage.length, databases: (await indexedDB.databases()).length }))
+  assert.deepEqual({ local: await listKeptKeys(page), ...rest }, { local: ['lang', 'nodes'], session: 0, databases: 0 })
   assert.deepEqual(await context.cookies(), [])
   await enter(page, 'moussa')
   assert.equal(await page.getByLabel('Nom et prénoms').inputValue(), '', 'the next officer begins with nothing')
