@@ -10,10 +10,12 @@ import (
 )
 
 // WasReferredAs reports whether a referred traveller has the name, the birth and the documents that the manifest gives for p. The
-// traveller may have more, which the desk has added. A name alone is never enough, since namesakes share it.
+// traveller may have more, which the desk has added. Without a document it takes a true day of birth: namesakes share a name, and
+// often a year or a register's default day.
 func (p *Person) WasReferredAs(t *watchlist.Traveller) bool {
 	birth := p.Birth.From.String()
-	if birth == "" && len(p.Documents) == 0 {
+	hasTrueDay := p.Birth.From.Day != 0 && !p.Birth.From.IsRegisterDefault()
+	if !hasTrueDay && len(p.Documents) == 0 {
 		return false
 	}
 	if birth != "" && birth != t.Birth {

@@ -33,3 +33,20 @@ func TestWasReferredAs(t *testing.T) {
 		}
 	}
 }
+
+func TestNamesakesWithoutATrueDayAreNotOneTraveller(t *testing.T) {
+	t.Parallel()
+	for _, born := range []watchlist.PartialDate{{Year: 1984}, {Year: 1984, Month: 1, Day: 1}, {Year: 1984, Month: 12, Day: 31}} {
+		row := Person{Names: []watchlist.Name{{Full: "Mamadou DIALLO"}}, Birth: watchlist.Birth{From: born}}
+		referred := watchlist.Traveller{
+			Names: []string{"Mamadou DIALLO"}, Birth: born.String(), Documents: []watchlist.TravellerDocument{{Number: "A0123456"}},
+		}
+		if row.WasReferredAs(&referred) {
+			t.Errorf("born %s: the row gets a namesake's ticket", born)
+		}
+		row.Documents = []watchlist.Document{{Number: "A0123456"}}
+		if !row.WasReferredAs(&referred) {
+			t.Errorf("born %s: the row with the same passport gets no ticket", born)
+		}
+	}
+}
