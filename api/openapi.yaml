@@ -14015,6 +14015,7 @@ components:
         issued: {type: string, format: date-time}
         name: {type: string, description: 'Only with `names`.'}
         case_reference: {type: string, description: 'Only with `names`.'}
+        person: {type: integer, description: 'Counts the persons of this answer from 1. The linked warrants of one person share it.'}
     CourtFileUpload:
       type: object
       additionalProperties: false

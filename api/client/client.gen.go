@@ -3428,8 +3428,11 @@ type AuditedEntry struct {
 	Issued        time.Time `json:"issued"`
 
 	// Name Only with `names`.
-	Name   string      `json:"name,omitempty,omitzero"`
-	Origin Origin      `json:"origin"`
+	Name   string `json:"name,omitempty,omitzero"`
+	Origin Origin `json:"origin"`
+
+	// Person Counts the persons of this answer from 1. The linked warrants of one person share it.
+	Person int         `json:"person,omitempty,omitzero"`
 	Status EntryStatus `json:"status"`
 }
 

@@ -125,6 +125,7 @@ func (h *Handler) offerEntries(ctx context.Context, sought string, wantsNames bo
 		return nil, false, err
 	}
 	offered = []client.AuditedEntry{}
+	var persons []watchlist.EntryID // A person gets a number, since his id may be that of an entry which the caller must not see.
 	for _, id := range ids {
 		e, err := h.Node.Registry.Entry(id)
 		switch {
@@ -138,9 +139,12 @@ func (h *Handler) offerEntries(ctx context.Context, sought string, wantsNames bo
 			return offered, true, nil
 		}
 		c.Event.Entries = append(c.Event.Entries, id)
+		if !slices.Contains(persons, e.PersonID()) {
+			persons = append(persons, e.PersonID())
+		}
 		one := client.AuditedEntry{
 			Id: string(id), Origin: wire.OriginOut(e.Origin), Issued: wire.TimeAt(e.Issued),
-			Status: client.EntryStatus(e.EffectiveStatus(h.Now().UnixMilli())),
+			Status: client.EntryStatus(e.EffectiveStatus(h.Now().UnixMilli())), Person: slices.Index(persons, e.PersonID()) + 1,
 		}
 		if wantsNames && account.Allowed(c.Caller.Principal, account.EntriesRead) {
 			one.Name, one.CaseReference = access.VisibleName(v, e), e.CaseReference

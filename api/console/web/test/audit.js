@@ -98,6 +98,18 @@ test('a mistake is never answered as if nobody had looked', async () => {
   await inspect(page, 'audit-choice', heading)
 })
 
+test('the warrants of one person stand together, apart from a namesake', async () => {
+  const names = [{ kind: 'primary', full: 'Bocar QUIXALT' }]
+  const first = await cluster.entry({ names, case_reference: 'RP 1/2026' })
+  await cluster.entry({ names: [{ kind: 'primary', full: 'Demba QUIXALT' }] })
+  const second = await cluster.entry({ names, case_reference: 'RP 2/2026', same_person_as: first.id })
+  await until(async () => JSON.parse(await search('Quixalt')).entries.length === 3, 'the three entries are not found')
+  await page.getByRole('heading', { name: /^Personne 1.: 2 mandats/ }).waitFor()
+  await page.getByRole('heading', { name: 'Personne 2', exact: true }).waitFor()
+  await page.getByRole('button', { name: new RegExp(`^Mandat 2 .*${second.id.slice(-6)}`) }).waitFor()
+  await inspect(page, 'audit-warrants', heading)
+})
+
 test('a stopped node is named, and its log is read from a copy', async () => {
   await cluster.stop(2)
   await search('Fodé N’Xambou')

@@ -53,10 +53,14 @@
       {#if entries.length > 1}
         <p>{t(offer?.more_entries ? 'trail.entry.many' : 'trail.entry.choose', { n: entries.length })}</p>
         <div class="does choices">
-          {#each entries as entry (entry.id)}
-            <button type="button" aria-pressed={entry.id === asked.entry} onclick={() => trail.search({ ...asked, entry: entry.id })}>
-              {describeEntry(entry)}
-            </button>
+          {#each new Set(entries.map((entry) => entry.person)) as person (person)}
+            {const warrants = $derived(entries.filter((entry) => entry.person === person))}
+            <h3>{t('trail.person', { number: person ?? 1, n: warrants.length })}</h3>
+            {#each warrants as entry, i (entry.id)}
+              <button type="button" aria-pressed={entry.id === asked.entry} onclick={() => trail.search({ ...asked, entry: entry.id })}>
+                {#if warrants.length > 1}<b>{t('trail.warrant', { n: i + 1 })}</b>{/if} {describeEntry(entry)}
+              </button>
+            {/each}
           {/each}
         </div>
       {/if}

@@ -12,6 +12,8 @@ export default {
   'trail.entry.hint': 'Name, case, ticket or entry number. Leave it empty for all acts.',
   'trail.entry.is': 'Entry of {day} ({owner}): {status}',
   'trail.entry.choose': '{n} entries fit. Choose one.',
+  'trail.person': 'Person {number}{n, plural, one {} other {: # warrants, to be read one by one}}',
+  'trail.warrant': 'Warrant {n}',
   'trail.entry.many': 'More than {n} entries fit. Give more of the name.',
   'trail.entry.none':
     'No entry found. Check the spelling, or give the number of an erased or restricted entry. ' +

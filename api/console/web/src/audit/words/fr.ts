@@ -12,6 +12,8 @@ export default {
   'trail.entry.hint': 'Nom, affaire, ticket ou numéro de fiche. Vide : tous les actes.',
   'trail.entry.is': 'Fiche du {day} ({owner}) : {status}',
   'trail.entry.choose': '{n} fiches trouvées. Choisissez-en une.',
+  'trail.person': 'Personne {number}{n, plural, one {} other { : # mandats, à lire un par un}}',
+  'trail.warrant': 'Mandat {n}',
   'trail.entry.many': 'Plus de {n} fiches trouvées. Précisez le nom.',
   'trail.entry.none':
     'Aucune fiche trouvée. Vérifiez l’orthographe, ou donnez le numéro d’une fiche effacée ou réservée. ' +

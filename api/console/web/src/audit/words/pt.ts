@@ -12,6 +12,8 @@ export default {
   'trail.entry.hint': 'Nome, processo, senha ou número da ficha. Vazio: todos os atos.',
   'trail.entry.is': 'Ficha de {day} ({owner}): {status}',
   'trail.entry.choose': '{n} fichas encontradas. Escolha uma.',
+  'trail.person': 'Pessoa {number}{n, plural, one {} other {: # mandados, a ler um a um}}',
+  'trail.warrant': 'Mandado {n}',
   'trail.entry.many': 'Mais de {n} fichas encontradas. Complete o nome.',
   'trail.entry.none':
     'Nenhuma ficha encontrada. Verifique a ortografia, ou indique o número de uma ficha apagada ou reservada. ' +
