@@ -172,7 +172,7 @@ test('an escape calls for a review, and for a new entry', async () => {
   const { list_again } = await (await ask(admin, 'stops')).json()
   assert.ok(list_again.some((stop) => stop.escaped))
   await admin.getByRole('link', { name: 'Par poste' }).click()
-  await admin.getByText(/Spécimens, comptés à part.: 2/).waitFor()
+  await admin.getByText(/Sans compter 2 spécimens/).waitFor()
   const { rows } = await cluster.vigie('statistics', '--exact')
   assert.deepEqual([rows.at(-1).confirmed, rows.at(-1).specimens], [0, 2])
 })

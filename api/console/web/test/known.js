@@ -48,7 +48,7 @@ test('the end of a later warrant says that the man is held', async () => {
 test('Today says that it counts specimens apart', async () => {
   await until(async () => (await (await ask(admin, 'today')).json()).specimens > 0, 'the search was never counted')
   await visit(admin, 'today')
-  await admin.getByText(/Spécimens, comptés à part\s: \d/).first().waitFor()
+  await admin.getByText(/Sans compter \d+ spécimens?/).first().waitFor()
 })
 
 test('an entry that is not here is not said to be deleted', async () => {

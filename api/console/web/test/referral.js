@@ -80,7 +80,7 @@ test('a scan is referred with its traveller, confirmed by two, and followed up',
   await press(desk, 'J’ai lu')
 
   await press(office, 'Noter l’interpellation')
-  assert.equal(await office.getByText('Une autre personne doit confirmer').count(), 0)
+  assert.equal(await office.getByText('Il faut deux confirmations').count(), 0)
   await inspect(office, '7-follow-up', { fullPage: true })
   await press(office, 'Noter cette suite')
   await office.getByRole('heading', { name: 'Suite donnée' }).waitFor()

@@ -66,7 +66,7 @@ test('an officer and the second line make a hit together; one person alone does 
   await accessible(officer.page, 'verdict')
   await shot(officer.page, 'verdict')
   await officer.page.getByRole('button', { name: 'Enregistrer le verdict' }).tap()
-  await officer.page.getByText('Une autre personne doit confirmer').waitFor()
+  await officer.page.getByText('Il faut deux confirmations').waitFor()
   await accessible(officer.page, 'verdict given')
   await shot(officer.page, 'verdict-given')
 
@@ -109,7 +109,7 @@ test('an officer and the second line make a hit together; one person alone does 
     await page.keyboard.press('Enter')
   }
   await confirm()
-  await page.getByText('Une autre personne doit confirmer').waitFor()
+  await page.getByText('Il faut deux confirmations').waitFor()
   await page.getByRole('button', { name: 'Changer de verdict' }).click()
   await confirm()
   await page.getByText('Vous avez déjà confirmé').waitFor()

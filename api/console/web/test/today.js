@@ -177,8 +177,8 @@ test('the picture has each link and last contact, and fills its space with 1 pos
   const { page: admin, context } = await seated('jour.admin', { role: 'administrator', viewport: laptop, hasTouch: false })
   const country = findCountry(admin)
   const neighbours = ['MLI', 'GMB', 'GIN', 'MRT', 'GNB']
-  for (const [posts, partners, links, broken] of [[1, 2, 3, 2], [3, 3, 6, 2], [12, 2, 3, 1], [45, 5, 2, 0]]) {
-    await admin.setViewportSize(laptop)
+  for (const [posts, partners, links, broken] of [[1, 2, 3, 2], [3, 3, 6, 2], [4, 2, 3, 1], [12, 2, 3, 1], [45, 5, 2, 0]]) {
+    await admin.setViewportSize({ ...laptop, height: 840 }) // This leaves room for a wider typeface.
     await simulateCountry(admin, posts, neighbours.slice(0, partners))
     await country.getByRole('link', { name: /Gambie Liste d’il y a 3.jours/ }).waitFor()
     assert.equal(await country.getByRole('link', { name: /poste-\d+ En contact/ }).count(), posts - 1)

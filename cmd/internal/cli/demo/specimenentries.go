@@ -86,10 +86,10 @@ func newEntry(i int, now time.Time) watchlist.Entry {
 	actions := []watchlist.Action{watchlist.ActionArrest, watchlist.ActionLocate, watchlist.ActionDiscreetCheck, watchlist.ActionInquiryCheck}
 	return watchlist.Entry{
 		Category: categories[i%len(categories)], Action: actions[(i/3)%len(actions)], Status: watchlist.StatusActive,
-		LegalBasis: "Mandat fictif (SPECIMEN)", Offence: "Demonstration only: no real offence",
+		LegalBasis: "Mandat fictif (SPECIMEN)", Offence: "Aucune infraction réelle (SPECIMEN)",
 		CaseReference: fmt.Sprintf("%s-%04d", SpecimenMark, i+1), Specimen: true,
 		Issued: day.UnixMilli(), ReviewBy: day.AddDate(0, 6, 0).UnixMilli(), ExpiresAt: day.AddDate(1, 0, 0).UnixMilli(),
-		Facts: "SPECIMEN: a made-up person for demonstration.",
+		Facts: "SPECIMEN : personne inventée pour la démonstration.",
 	}
 }
 

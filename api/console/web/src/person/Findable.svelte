@@ -35,6 +35,13 @@
     ]
     return lists.length ? { isWhole: !late.length, note: note.filter(Boolean).join(' ') } : undefined
   })
+
+  // A post confirms a change within seconds. Each look is audited, so it is repeated only once.
+  const isAwaited = $derived(reach?.isWhole === false)
+  $effect(() => {
+    const timer = isAwaited ? setTimeout(() => void wanted.holders.look(), 8000) : undefined
+    return () => clearTimeout(timer)
+  })
 </script>
 
 {#if wanted.isWhole && (byName || wanted.inForce.every(isOwnerUnknown))}

@@ -13,8 +13,8 @@
   let { status, day, servers, posts, partners, knowsPosts }: Props & { knowsPosts: boolean } = $props()
   /** So many posts or partners have a link each in the picture. More share a box, and one link. */
   const mostApart = 3
-  /** Among more posts than this, those with nothing to say show only their names. */
-  const mostWithContact = 15
+  /** More posts than these leave no room for their day's figures, and then for more than the names of those with nothing to say. */
+  const [mostWithFigures, mostWithContact] = [6, 15]
   const { home, last_backup: backup, stamp } = $derived(status)
   const isCutOff = $derived(home ? !home.linked : !stamp.connected)
   const backupState = $derived(backup ? t('today.backup.last', { age: age(backup.age_s * 1000) }) : t('today.backup'))
@@ -25,11 +25,10 @@
 
 {#snippet activity({ name }: Unit)}
   {const post = $derived(day?.posts.find((one) => isSameOffice(one.post ?? '', name)))}
-  {#if day && post}
+  {#if day && post && posts.length <= mostWithFigures}
     <div class="activity">
       <dl>{#each measures as measure (measure)}<div><dt>{t(`today.${measure}`)}</dt><dd>{formatCount(post, measure)}</dd></div>{/each}</dl>
-      <Chart title={t('today.hours', { post: name })} bars={listBars(day, post, 'searches')} height={150}
-        unknown={t('today.unknown')} />
+      {#if !arePostsBoxed}<Chart title={name} bars={listBars(day, post, 'searches')} height={150} unknown={t('today.unknown')} />{/if}
     </div>
   {/if}
 {/snippet}
@@ -51,8 +50,8 @@
   <Wires units={arePostsBoxed ? bundleLinks(posts) : posts} isDown />
   <section class={['posts', { box: arePostsBoxed }]} aria-label={t('posts.title')}>
     {#if arePostsBoxed}
-      <h3>{t('trouble.posts', { n: posts.length })} <span class="hint">{t('today.posts.order')}</span></h3>
-      <Tiles units={posts.filter((unit) => !quiet.includes(unit))} look="large" />
+      <h3>{t('trouble.posts', { n: posts.length })}</h3>
+      <Tiles units={posts.filter((unit) => !quiet.includes(unit))} look="large" more={activity} />
       <Tiles units={quiet} look="small" />
     {:else if posts.length}<Tiles units={posts} look="row" more={activity} />
     {:else if knowsPosts || home}<Empty icon={Building2}><p>{t('today.posts.none')}</p></Empty>{/if}
@@ -66,7 +65,6 @@
   .box { padding: var(--gap); border: 1px solid var(--rule); border-radius: var(--radius-card); }
   .posts, section > :global(ul:last-of-type) { flex: 1 0 auto; }
   h3 { margin: 0; color: var(--ink); }
-  h3 span { float: right; font-weight: 400; }
   .activity { flex: 1; display: grid; align-content: space-evenly; gap: var(--gap); padding: var(--gap) var(--pad); }
   dl { display: grid; grid-template-columns: repeat(auto-fit, minmax(max(5.5rem, 22%), 1fr)); gap: var(--gap); margin: 0; }
   dt { color: var(--soft); }

@@ -34,7 +34,7 @@
     knowsPosts && edges.length > 0 && {
       label: t(session.may('cluster.manage') ? 'stat.posts' : 'stat.heard'), href: to('nodes', 'posts'),
       figure: `${edges.filter((unit) => unit.tone === 'good').length} / ${edges.length}`,
-      note: troubled ? t('stat.troubled', { n: troubled }) : '', tone: 'danger' as const,
+      note: troubled ? t('stat.troubled', { n: troubled }) : t('stat.edges'), tone: troubled ? 'danger' as const : undefined,
     },
     { label: t('stat.entries'), figure: format(status?.stamp.entries), href: session.may('entries.read') ? to('entries') : undefined },
     session.may('entries.write') && !status?.home &&

@@ -29,10 +29,9 @@
   ul { display: grid; gap: .3rem; margin: 0; padding: 0; list-style: none; font-size: var(--text-small); line-height: 1.3; }
   .row { grid-auto-flow: column; grid-auto-columns: 1fr; }
   .column { grid-auto-rows: 1fr; }
-  .large { grid-template-columns: repeat(auto-fit, minmax(min(13rem, 100%), 1fr)); }
-  .medium { grid-template-columns: repeat(auto-fit, minmax(6.5rem, 1fr)); }
-  .small { grid-template-columns: repeat(auto-fill, minmax(6.5rem, 1fr)); }
-  li { position: relative; display: flex; flex-direction: column; min-width: 0; }
+  .large { display: flex; flex-wrap: wrap; }
+  .medium, .small { grid-template-columns: repeat(auto-fit, minmax(6.5rem, 1fr)); }
+  li { position: relative; flex: 1 1 13rem; display: flex; flex-direction: column; min-width: 0; }
   li { border: 1px solid var(--rule); border-radius: var(--radius); }
   li > :first-child { flex: 1; display: grid; align-content: center; min-height: calc(var(--control) - 12px); padding: .15rem .5rem; }
   li > :first-child:not(:last-child) { flex: none; padding: var(--gap) var(--pad); }

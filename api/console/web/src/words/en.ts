@@ -195,7 +195,7 @@ const en: Words = {
   'lead.do.poor_photo': 'Nothing was found. Compare the traveller with the document yourself.',
   'lead.do.not_checked': 'Follow the post’s rule for a traveller without papers.',
   'lead.do.yourself': 'Compare for yourself, then give your verdict.',
-  'lead.why.unsettled': 'This is not a suspicion: only the name is the same.',
+  'lead.why.unsettled': 'This is not a suspicion: a question is still open.',
   'lead.why.not_checked': 'This is neither a clearance nor a reason to refer.',
   'lead.nameless': 'No name given',
   'lead.send': 'Send to the second line',

@@ -197,7 +197,7 @@ const fr = {
   'lead.do.poor_photo': 'Rien n’a été trouvé. Comparez vous-même le voyageur à son document.',
   'lead.do.not_checked': 'Suivez la règle du poste pour un voyageur sans papiers.',
   'lead.do.yourself': 'Comparez vous-même, puis donnez votre verdict.',
-  'lead.why.unsettled': 'Ce n’est pas un soupçon : seul le nom correspond.',
+  'lead.why.unsettled': 'Ce n’est pas un soupçon : une question reste ouverte.',
   'lead.why.not_checked': 'Ce n’est ni un feu vert, ni un motif d’envoi en deuxième ligne.',
   'lead.nameless': 'Sans nom',
   'lead.send': 'Envoyer en deuxième ligne',

@@ -195,7 +195,7 @@ const pt: Words = {
   'lead.do.poor_photo': 'Nada foi encontrado. Compare o viajante com o documento.',
   'lead.do.not_checked': 'Siga a regra do posto para um viajante sem documentos.',
   'lead.do.yourself': 'Compare pessoalmente e dê o seu veredicto.',
-  'lead.why.unsettled': 'Não é uma suspeita: só o nome corresponde.',
+  'lead.why.unsettled': 'Não é uma suspeita: há uma pergunta em aberto.',
   'lead.why.not_checked': 'Não é luz verde nem motivo de envio para a segunda linha.',
   'lead.nameless': 'Sem nome',
   'lead.send': 'Enviar à segunda linha',

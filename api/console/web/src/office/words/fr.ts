@@ -34,7 +34,7 @@ export default {
   'close': 'Fermer',
   'yes': 'Oui',
   'no': 'Non',
-  'all': 'Toutes',
+  'all': 'Tout',
   'unknown': 'Inconnu',
   'choose': 'Choisir…',
   'cancel': 'Annuler',

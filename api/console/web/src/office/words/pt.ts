@@ -34,7 +34,7 @@ export default {
   'close': 'Fechar',
   'yes': 'Sim',
   'no': 'Não',
-  'all': 'Todas',
+  'all': 'Tudo',
   'unknown': 'Desconhecido',
   'choose': 'Escolher…',
   'cancel': 'Cancelar',

@@ -95,8 +95,7 @@ export default {
   'follow.save': 'Record this',
   'follow.missing': 'Record what followed',
   'clear.title': 'Don’t stop this traveller by mistake again',
-  'clear.why':
-    'With their agreement, their document numbers are kept, unreadable and for a year at most. This entry will not stop them again.',
+  'clear.why': 'If they agree, their numbers are kept for a year at most, unreadable. They then pass, after a photo if the entry has one.',
   'clear.remember': 'Prevent a future mistaken stop',
   'clear.documents': 'Numbers of their documents',
   'clear.documents.hint': 'One a line, four at most. Without a document it cannot be done: Vigie keeps no name or face.',

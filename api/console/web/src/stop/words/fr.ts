@@ -95,7 +95,8 @@ export default {
   'follow.save': 'Noter cette suite',
   'follow.missing': 'Suite à noter',
   'clear.title': 'Ne plus arrêter ce voyageur à tort',
-  'clear.why': 'Avec son accord, les numéros de ses documents sont gardés, illisibles et un an au plus. Cette fiche ne l’arrêtera plus.',
+  'clear.why':
+    'Avec son accord, ses numéros sont gardés un an au plus, illisibles. Ce voyageur passe alors, après une photo si la fiche en a une.',
   'clear.remember': 'Éviter un futur arrêt à tort',
   'clear.documents': 'Numéros de ses documents',
   'clear.documents.hint': 'Un par ligne, quatre au plus. Sans document, c’est impossible : Vigie ne garde ni nom ni visage.',

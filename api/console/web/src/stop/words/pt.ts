@@ -95,8 +95,7 @@ export default {
   'follow.save': 'Registar este seguimento',
   'follow.missing': 'Seguimento por registar',
   'clear.title': 'Não voltar a parar este viajante por engano',
-  'clear.why':
-    'Com o seu acordo, os números dos seus documentos são guardados, ilegíveis e por um ano no máximo. Esta ficha deixa de o parar.',
+  'clear.why': 'Se concordar, os seus números são guardados um ano no máximo, ilegíveis. Passa então, após uma foto se a ficha tiver uma.',
   'clear.remember': 'Evitar uma futura paragem por engano',
   'clear.documents': 'Números dos seus documentos',
   'clear.documents.hint': 'Um por linha, quatro no máximo. Sem documento não é possível: o Vigie não guarda nome nem rosto.',
