@@ -219,7 +219,8 @@ test('an owner keeps a picture without a face, and reads that it finds nobody', 
   await page.evaluate((id) => (location.hash = `#/entries/${id}/identity`), wantedEntry.id)
   const photos = page.getByRole('region', { name: 'Photos' })
   await photos.waitFor()
-  await page.getByLabel('Choisir une photo').setInputFiles({ name: 'page.png', mimeType: 'image/png', buffer: await page.screenshot() })
+  const buffer = await page.screenshot({ mask: [page.locator('img')] }) // The listed face is on the page once it has loaded.
+  await page.getByLabel('Choisir une photo').setInputFiles({ name: 'page.png', mimeType: 'image/png', buffer })
   await press(page, 'Ajouter cette photo à la fiche')
   await photos.locator('.faces').getByText('ne retrouve personne').waitFor()
   await shot(page, 'face-picture', { element: photos })

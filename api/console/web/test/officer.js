@@ -69,7 +69,7 @@ test('a lead by papers shows what agrees and what differs', async () => {
   await enter(page, 'ebrima', en)
   await scan(page, `${makeZone('SPECIMEN<<ISATOU', 'U7704211', { born: '790621' }).join('\n')}\n`)
   await page.getByRole('row', { name: /nationality.*Differs/i }).waitFor()
-  await page.getByRole('row', { name: /birth 21\/06\/1979 03\/02\/1968 Differs/i }).waitFor()
+  await page.getByRole('row', { name: /birth 21\/06\/1979 03\/02\/1968 11 years apart Differs/i }).waitFor()
   await page.locator('.card summary').click()
   await page.locator('.card .evidence .for', { hasText: 'document number' }).waitFor()
   await page.locator('.card .evidence .against', { hasText: 'birth' }).waitFor()
