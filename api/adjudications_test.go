@@ -54,8 +54,8 @@ func TestVerdicts(t *testing.T) {
 		method: "POST", path: judgedPath, token: awa, body: verdictOn(&lead, "confirmed"),
 	}))
 	e := r.lastEvent()
-	if !got.Awaits || got.Status != "possible" || got.Kept || !strings.Contains(got.Advice.Fr, "autre personne") || e.Kind != watchlist.AuditWrite ||
-		e.Subject != "adjudication:"+got.Id || string(e.Query) != lead.QueryId || e.Post != "Rosso" ||
+	if !got.Awaits || got.Status != "possible" || got.Kept || !strings.Contains(got.Advice.Fr, "deux confirmations") ||
+		e.Kind != watchlist.AuditWrite || e.Subject != "adjudication:"+got.Id || string(e.Query) != lead.QueryId || e.Post != "Rosso" ||
 		string(e.Entries[0]) != lead.Candidates[0].EntryId || len(e.Findings) > 0 {
 		t.Errorf("%+v, event %+v", got, e)
 	}
