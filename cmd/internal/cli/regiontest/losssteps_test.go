@@ -161,13 +161,23 @@ func (p *player) saveState(state int) {
 func (p *player) backUp(int) { p.saveState(lastState) }
 
 func (p *player) restore(state int) {
+	p.awaitNotesAtPost()
 	p.region.Restore(p.sites[atHome], p.copies[state].backup)
 	p.awaitPostsAnswer()
 }
 
 func (p *player) recoverVoter(state int) {
+	p.awaitNotesAtPost()
 	p.region.Recover(p.sites[atHome], p.copies[state].folder)
 	p.awaitPostsAnswer()
+}
+
+// awaitNotesAtPost waits until a linked post has copied its home's decisions, which travel apart from the list. No check waits for
+// an erasure there, since the post has dropped the entry when it ended. An unconfirmed post keeps notes of its own.
+func (p *player) awaitNotesAtPost() {
+	if p.before.isPostLinked() && !p.before.isPostUnconfirmed {
+		await(func() string { return pickWord(p.region.Post.SumNotes() != p.region.Home.SumNotes(), "a note is on its way") })
+	}
 }
 
 // switchAfterLoss is switchLink for a post that may not know of a loss yet.
