@@ -54,7 +54,7 @@ func TestE2EKnownNames(t *testing.T) {
 	if strings.Contains(out, "WARNING") || strings.Contains(out, "FLAGGED") {
 		t.Errorf("a doubt outlasts the correction:\n%s", out)
 	}
-	v.fails(exitFailure, "runs Vigie", "user", "edit", "m.sow", "--service", "D.P.A.F.")
+	v.fails(exitFailure, "runs the cluster", "user", "edit", "m.sow", "--service", "D.P.A.F.")
 	v.ok("user", "edit", "m.sow", "--service", "", "--post", "")
 	if out := newKeyHolder(t, c, "--role", "supervisor").ok("user", "offices"); !strings.Contains(out, "Saint-Louis") ||
 		strings.Contains(out, "Douanes") {

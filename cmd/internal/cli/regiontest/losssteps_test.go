@@ -176,7 +176,9 @@ func (p *player) recoverVoter(state int) {
 // an erasure there, since the post has dropped the entry when it ended. An unconfirmed post keeps notes of its own.
 func (p *player) awaitNotesAtPost() {
 	if p.before.isPostLinked() && !p.before.isPostUnconfirmed {
-		await(func() string { return pickWord(p.region.Post.SumNotes() != p.region.Home.SumNotes(), "a note is on its way") })
+		await(func() string {
+			return pickWord(p.region.Post.SumNotes() != p.region.Home.SumNotes(), "a note is on its way")
+		})
 	}
 }
 
