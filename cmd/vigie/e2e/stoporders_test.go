@@ -94,9 +94,15 @@ func (s *stopStory) expectOrder(id string, want client.Order) (a client.Adjudica
 	s.t.Helper()
 	mayRelease := want == client.OrderRelease || strings.Contains(strings.Join(s.events, " "), "order release")
 	s.events = append(s.events, "order "+string(want))
+	var stops []*client.TravellerStop
+	defer func() {
+		if s.t.Failed() {
+			s.t.Logf("supervisor, officer and home last read %s", mustJSON(s.t, stops))
+		}
+	}()
 	s.await("the sides do not get that order", func() bool {
 		a = s.read("supervisor", id)
-		stops := []*client.TravellerStop{a.Stop, s.findReferral(&modelCase{id: id, receipt: "any"}).Stop}
+		stops = []*client.TravellerStop{a.Stop, s.findReferral(&modelCase{id: id, receipt: "any"}).Stop}
 		if !s.isCut {
 			stops = append(stops, s.read("centre", id).Stop)
 		}
