@@ -74,7 +74,9 @@ test('no text has a rival of the glossary’s words', async () => {
   const namesOfCommands = /^(node|nœud|nó|cluster|home|batch|lot|lote|alert|alerte|alerta)$/
   const pronouns = /^(he|him|his|she|her|é ele|é ela)$/
   const ownTexts = Object.entries({ fr, en, pt }).flatMap(([lang, words]) => Object.entries(words).map((pair) => [lang, ...pair]))
-  const allTexts = [...ownTexts, ...await readSharedTexts()]
+  // Stored entries and stops are served with these sentences, which must read as in the last release.
+  const released = /referral_rule\.face|settle\.(birth|photo)_of_listed/
+  const allTexts = [...ownTexts, ...await readSharedTexts()].filter(([, key]) => !released.test(key))
   const found = []
   for (const [lang, words] of Object.entries(rivals)) {
     const { default: tour } = await importSource(join(web, `demo/words/${lang}.ts`))
