@@ -133,7 +133,7 @@ func playRefusedErasure(c *routeCase) {
 	c.keeper.has(out, "NOT erased")
 	_, courtFile := c.readPapers(hit)
 	_, annex, _ := strings.Cut(courtFile, "<h2>Annexe C")
-	all, refused := strings.Count(annex, "× demande d’effacement"), strings.Count(annex, "× demande d’effacement définitif : refusé")
+	all, refused := strings.Count(annex, "× demande d'effacement"), strings.Count(annex, "× demande d'effacement définitif : refusé")
 	if all != want || refused != want {
 		c.t.Errorf("the court file counts %d erasures, and %d of them as refused:\n%s", all, refused, annex)
 	}
