@@ -109,6 +109,10 @@ func TestGateKeysTravelLikeStaff(t *testing.T) {
 	}
 	awaitAnswer := func(site *Site, key client.KeyCreated, status int) {
 		t.Helper()
+		if status == http.StatusOK {
+			// Each try with a key that has not arrived would count towards the limit of wrong keys.
+			clitest.Await(t, "the arrival of "+key.Key.Label, func() bool { return strings.Contains(site.Operator.OK("key", "list"), key.Key.Id) })
+		}
 		clitest.Await(t, "the answer to "+key.Key.Label, func() bool { return askWithKey(t, site, key.Secret) == status })
 	}
 	office, elsewhere := create("office", "administrator", PostName), create("elsewhere", "officer", "rosso")
