@@ -164,13 +164,17 @@ func (r *ReleaseSearcher) searchStop(ctx context.Context, id watchlist.Adjudicat
 	maps.DeleteFunc(found, func(_ watchlist.EntryID, x foundLead) bool {
 		return x.Entry != nil && !present.LacksLead(x.Entry, x.CarriedBy...)
 	})
-	r.referFound(event, stop[0].Record, found)
+	events := r.referFound(*event, present, found)
 	if stop.Has(lifecycle.AwaitsSearch) {
+		// The search counts as done only once all its leads are stored.
+		last := &events[len(events)-1]
 		done := &watchlist.ReleaseSearch{At: r.Records.Now().UnixMilli(), LacksPapers: !hasSearched}
-		event.Findings = append(event.Findings, watchlist.Finding{Encounter: a.Encounter, Search: done, Basis: &watchlist.Basis{}})
+		last.Findings = append(last.Findings, watchlist.Finding{Encounter: a.Encounter, Search: done, Basis: &watchlist.Basis{}})
 	}
-	if _, err := r.Audit.Append(ctx, *event); err != nil {
-		return err
+	for _, event := range events {
+		if _, err := r.Audit.Append(ctx, event); err != nil {
+			return err
+		}
 	}
 	r.searchedWith.Store(a.Stop.ID, basis)
 	return nil
@@ -355,28 +359,46 @@ func makeProbesOf(e *watchlist.Entry) (probes []watchlist.Probe) {
 	return probes
 }
 
-// referFound adds to the audit event the findings that make the candidates leads of a record's stop.
-func (r *ReleaseSearcher) referFound(event *watchlist.AuditEvent, a *watchlist.Adjudication, found candidateSet) {
+// referFound returns the audit events of a search: one for each candidate, with the finding that makes it a lead of the stop.
+// A search without a candidate has one event too.
+func (r *ReleaseSearcher) referFound(searched watchlist.AuditEvent, stop lifecycle.Stop, found candidateSet) []watchlist.AuditEvent {
 	if len(found) == 0 {
-		return
+		return []watchlist.AuditEvent{searched}
 	}
-	ids := slices.Sorted(maps.Keys(found))
-	// A post and its home may both search. The id follows from what was found, so that both open the same records.
-	event.Query = watchlist.QueryID(uuid.NewSHA1(uuid.NameSpaceOID, fmt.Append(nil, a.Stop.ID, len(a.Siblings), ids)).String())
-	search := a.Encounter
-	search.Query, search.At, search.Node = event.Query, r.Records.Now().UnixMilli(), r.Records.Stamp().Node
-	for _, id := range ids {
+	var events []watchlist.AuditEvent
+	a := stop[0].Record
+	for _, id := range slices.Sorted(maps.Keys(found)) {
+		event, search := searched, a.Encounter
+		event.Query = r.deriveQuery(stop, id)
+		search.Query, search.At, search.Node = event.Query, r.Records.Now().UnixMilli(), r.Records.Stamp().Node
 		e, action := found[id].makeEncounter(search)
 		if found[id].Entry == nil {
-			event.Reports = append(event.Reports, watchlist.ReportID(id))
+			event.Reports = []watchlist.ReportID{watchlist.ReportID(id)}
 		} else {
-			event.Entries = append(event.Entries, id)
+			event.Entries = []watchlist.EntryID{id}
 		}
 		step := &watchlist.VerdictStep{
 			ID: string(search.Query), Verdict: watchlist.VerdictPossible, By: string(search.Node), Role: watchlist.RoleNode,
 			Post: search.Post, At: search.At, Kept: true,
 		}
 		basis := &watchlist.Basis{InForce: true, Action: action}
-		event.Findings = append(event.Findings, watchlist.Finding{Encounter: e, Step: step, Basis: basis, SameAs: a.ID, IsOtherLead: true})
+		event.Findings = []watchlist.Finding{{Encounter: e, Step: step, Basis: basis, SameAs: a.ID, IsOtherLead: true}}
+		events = append(events, event)
+	}
+	return events
+}
+
+// deriveQuery returns the id of the search that opens a stop's next lead on an entry. A post and its home may both search, and each
+// may know other leads. The id follows from the stop and the entry alone, so that both open the same record.
+func (r *ReleaseSearcher) deriveQuery(stop lifecycle.Stop, entry watchlist.EntryID) watchlist.QueryID {
+	stopID := stop[0].Record.Stop.ID
+	for earlier := 0; ; earlier++ {
+		query := watchlist.QueryID(uuid.NewSHA1(uuid.NameSpaceOID, fmt.Append(nil, stopID, earlier, []watchlist.EntryID{entry})).String())
+		known, err := r.Records.Adjudication(watchlist.NewAdjudicationID(r.Records.Country, query, entry))
+		isEarlierLead := stop.Has(func(a *watchlist.Adjudication) bool { return a.Encounter.Query == query })
+		wasSplitOff := err == nil && known.StopID() != stopID
+		if !isEarlierLead && !wasSplitOff {
+			return query
+		}
 	}
 }

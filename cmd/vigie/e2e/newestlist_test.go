@@ -199,7 +199,11 @@ func TestE2EPrisonerIsComparedAtEdgePost(t *testing.T) {
 	s.expect(s.send("supervisor", "POST", "/v1/provisional", s.describeEntry(s.wanted)), &byPhone)
 	s.awaitLead("supervisor", id, &modelAlert{id: byPhone.Entry.Id})
 	s.setLink(true)
-	s.awaitLead("supervisor", id, atHome)
+	// Each side knew a lead that the other lacked. Even so, one verdict settles the warrant that both have found.
+	for _, on := range []*modelAlert{atHome, {id: byPhone.Entry.Id}} {
+		s.decide(&modelCase{id: s.awaitLead("supervisor", id, on)}, "not_same_person")
+	}
+	s.expectOrder(id, "act")
 }
 
 func TestE2EPrisonerIsComparedWithANewPhoto(t *testing.T) {
