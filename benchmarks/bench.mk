@@ -8,7 +8,7 @@ help-bench:
 	@grep -hE '^[a-z0-9/-]+:.*##' benchmarks/bench.mk | sed -E 's/:.*## /\t/' | expand -t 18
 
 bench: bench-core bench-faces bench-search bench-morphs bench-mrz bench-names bench-desk ## all benchmarks
-bench: bench-manifest bench-backup bench-lists bench-cluster bench-regional bench-security
+bench: bench-manifest bench-backup bench-lists bench-width bench-cluster bench-regional bench-security
 
 bench-core: build bench-encoder demo-faces ## benchmarks/out/core.json and docs/benchmarks/speed.md
 	$(GO) run ./benchmarks/cmd/bench -binary bin/vigie -area core $(BENCH)
@@ -83,11 +83,21 @@ bench-cutouts: build bench-encoder demo-faces ## persons found and cues raised b
 	$(call need-data,$(LONDON))
 	node $(WEB)/test/cutout.bench.js "$(VIGIE_TESTDATA)/faces" $(PERSONS)
 
-PLAN_ROWS ?= 100000
-bench-lists: build $(VIGIE_LAST_RELEASE) ## export and reading of 100,000 rows against 10,000; a plan and a restart beside the last release
+bench-lists: build $(VIGIE_LAST_RELEASE) ## export and reading of 100,000 rows against 10,000; a restart beside the last release
 	$(GO) test -run '^$$' -bench 'Export|Read' -benchtime 1x -timeout 30m ./benchmarks/regionalbench
 	VIGIE_BINARY=$(abspath bin/vigie) VIGIE_LAST_RELEASE=$(abspath $(VIGIE_LAST_RELEASE)) \
-	  $(GO) test -v -run '^$$' -bench 'Plan|Restart' -benchtime 1x -timeout 90m ./benchmarks/regionalbench -plan-rows $(PLAN_ROWS)
+	  $(GO) test -v -run '^$$' -bench Restart -benchtime 1x -timeout 90m ./benchmarks/regionalbench
+
+# GOALS is a pattern for the names in benchmarks/width/goals_linux.go, such as GOALS='edition|few-'.
+# The two lists and the last release run side by side. AT_ONCE=1 takes longer, and is steadier.
+.PHONY: bench-width
+SIZES = 2000 100000
+GOALS = .
+AT_ONCE = 3
+bench-width: build $(VIGIE_LAST_RELEASE) ## CPU and memory of every operation and command on two lists; goals beside the last release
+	VIGIE_BINARY=$(abspath bin/vigie) VIGIE_LAST_RELEASE=$(abspath $(VIGIE_LAST_RELEASE)) \
+	  $(GO) test -count=1 -v -run '^TestWidth$$' -parallel $(AT_ONCE) -timeout 120m ./cmd/internal/cli/regiontest \
+	  -width-sizes '$(SIZES)' -width-goals '$(GOALS)'
 
 bench-post: build models $(VIGIE_LAST_RELEASE) ## bytes on an edge post's link: for a listed photo, and idle beside the last release
 	VIGIE_BINARY=$(abspath bin/vigie) VIGIE_LAST_RELEASE=$(abspath $(VIGIE_LAST_RELEASE)) VIGIE_MODELS=$(abspath var/models) \

@@ -6,7 +6,14 @@ import (
 	"bytes"
 	"flag"
 	"fmt"
+	"maps"
 	"net/http"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"slices"
+	"strconv"
+	"strings"
 	"testing"
 	"time"
 
@@ -61,4 +68,55 @@ func measureRestarts(b *testing.B, c *clustertest.Cluster) runCosts {
 		costs["without-files-MiB"] += node.readNumber("status", "RssAnon:", 0) / 1024
 	}
 	return costs
+}
+
+// runCosts has the sums of the measures of a binary's two runs, by their units.
+type runCosts map[string]float64
+
+// compareCosts logs the mean costs of this binary and of the last release, and reports their ratios.
+func compareCosts(b *testing.B, this, last runCosts) {
+	b.ReportMetric(0, "ns/op")
+	for _, unit := range slices.Sorted(maps.Keys(this)) {
+		b.Logf("%s: %.1f, last release %.1f", unit, this[unit]/2, last[unit]/2)
+		b.ReportMetric(this[unit]/last[unit], unit+"-ratio")
+	}
+}
+
+// findBinaries returns copies of this tree's binary and of the last release.
+func findBinaries(b *testing.B) (this, last string) {
+	this, last = os.Getenv("VIGIE_BINARY"), os.Getenv("VIGIE_LAST_RELEASE")
+	if this == "" || last == "" {
+		b.Fatal("VIGIE_BINARY and VIGIE_LAST_RELEASE must name two binaries: use 'make bench-lists'")
+	}
+	return copyBinary(b, this), copyBinary(b, last)
+}
+
+// copyBinary returns a fresh copy of a binary, because how a file came into the page cache changes how much of it counts as resident.
+func copyBinary(b *testing.B, path string) string {
+	fresh := filepath.Join(b.TempDir(), "vigie")
+	if out, err := exec.CommandContext(b.Context(), "cp", path, fresh).CombinedOutput(); err != nil {
+		b.Fatalf("%v: %s", err, out)
+	}
+	return fresh
+}
+
+// nodeProcess reads a node's use of the machine from its folder in /proc.
+type nodeProcess struct {
+	b   *testing.B
+	dir string
+}
+
+// readSeconds returns the user and system time, which proc(5) counts in hundredths of a second.
+func (p nodeProcess) readSeconds() float64 {
+	return (p.readNumber("stat", ") ", 11) + p.readNumber("stat", ") ", 12)) / 100
+}
+
+// readNumber returns the n-th word behind a mark in a file.
+func (p nodeProcess) readNumber(file, mark string, n int) float64 {
+	text, err := os.ReadFile(filepath.Join(p.dir, file))
+	must(p.b, err)
+	_, rest, _ := strings.Cut(string(text), mark)
+	number, err := strconv.ParseFloat(strings.Fields(rest)[n], 64)
+	must(p.b, err)
+	return number
 }

@@ -1,0 +1,83 @@
+package regiontest
+
+import (
+	"flag"
+	"fmt"
+	"os"
+	"path"
+	"regexp"
+	"slices"
+	"testing"
+	"time"
+
+	"vigie/benchmarks"
+	"vigie/benchmarks/width"
+	"vigie/matcher/eval"
+)
+
+var (
+	widthSizes = flag.String("width-sizes", "", "the entries of the short and of the long list")
+	widthGoals = flag.String("width-goals", ".", "a pattern for the names of the goals to measure, or nothing")
+)
+
+// TestWidth is make bench-width. Each list is imported once, and serves all rows.
+// It is a test so that its countries can run side by side, and it fails only if a row cannot be measured.
+func TestWidth(t *testing.T) {
+	if *widthSizes == "" {
+		t.Skip("runs with make bench-width")
+	}
+	report := width.Report{Machine: eval.ThisMachine(time.Now())}
+	_, err := fmt.Sscan(*widthSizes, &report.Short.Entries, &report.Long.Entries)
+	must(t, err)
+	report.Release.Entries = report.Long.Entries
+	goals := slices.DeleteFunc(slices.Clone(width.Goals), func(g width.Goal) bool { return !isChosen(*widthGoals, g.Name) })
+	ofGrowth := slices.DeleteFunc(slices.Clone(goals), func(g width.Goal) bool { return !g.IsOfGrowth })
+	ofRelease := slices.DeleteFunc(slices.Clone(goals), func(g width.Goal) bool { return g.IsOfGrowth })
+	if len(goals) == len(width.Goals) {
+		ofGrowth = goals // The manual's table shows every cost on the short list.
+	}
+
+	// A failure ends only its own country, and the report has the rest.
+	this, release := os.Getenv("VIGIE_BINARY"), os.Getenv("VIGIE_LAST_RELEASE")
+	t.Run("on", func(t *testing.T) {
+		t.Run("long", func(t *testing.T) { measureCountry(t, this, goals, &report.Long) })
+		t.Run("release", func(t *testing.T) { measureCountry(t, release, ofRelease, &report.Release) })
+		t.Run("short", func(t *testing.T) { measureCountry(t, this, ofGrowth, &report.Short) })
+	})
+
+	fmt.Fprint(os.Stdout, "\n", report.FormatGoals())
+	must(t, benchmarks.WriteJSON("../../../../benchmarks/out", "width", report))
+	if len(goals) == len(width.Goals) && report.Long.Entries >= 100_000 && !t.Failed() {
+		section := report.Machine.Heading("Results", "make bench-width") + report.FormatGoals()
+		must(t, benchmarks.WriteSection("../../../../docs/benchmarks", "width", section))
+	}
+}
+
+func isChosen(pattern, name string) bool {
+	return pattern != "" && regexp.MustCompile(pattern).MatchString(name)
+}
+
+// measureCountry starts a country of a program, and measures the goals there.
+func measureCountry(t *testing.T, binary string, goals []width.Goal, into *width.Results) {
+	t.Parallel()
+	into.Goals = map[string]width.Result{}
+	if len(goals) == 0 {
+		return
+	}
+	country, err := width.Start(t.Context(), binary, into.Entries)
+	defer func() { must(t, country.Close()) }()
+	must(t, err)
+	for _, goal := range goals {
+		into.Goals[goal.Name] = announce(t, goal.Name, width.NewResult(goal.Measure(country, t.Context())))
+	}
+}
+
+// announce prints a result at once, since the tables come only after minutes.
+func announce(t *testing.T, row string, result width.Result) width.Result {
+	fmt.Fprintf(os.Stderr, "%s %s: %s: %.3f s %s\n", time.Now().Format(time.TimeOnly), path.Base(t.Name()), row, result.Seconds(), result.Note)
+	// The last release may refuse what this program must not, such as a first search by text.
+	if result.HasFailed() && path.Base(t.Name()) != "release" {
+		t.Fail()
+	}
+	return result
+}
