@@ -88,16 +88,18 @@ bench-lists: build $(VIGIE_LAST_RELEASE) ## export and reading of 100,000 rows a
 	VIGIE_BINARY=$(abspath bin/vigie) VIGIE_LAST_RELEASE=$(abspath $(VIGIE_LAST_RELEASE)) \
 	  $(GO) test -v -run '^$$' -bench Restart -benchtime 1x -timeout 90m ./benchmarks/regionalbench
 
-# GOALS is a pattern for the names in benchmarks/width/goals_linux.go, such as GOALS='edition|few-'.
+# GOALS is a pattern for the names in benchmarks/width/goals_linux.go, such as GOALS='edition|few-'. ROWS is one for operations and
+# commands, such as ROWS='listEntries|vigie (backup|restore)'. An empty pattern leaves its table out.
 # The two lists and the last release run side by side. AT_ONCE=1 takes longer, and is steadier.
 .PHONY: bench-width
 SIZES = 2000 100000
 GOALS = .
+ROWS = .
 AT_ONCE = 3
 bench-width: build $(VIGIE_LAST_RELEASE) ## CPU and memory of every operation and command on two lists; goals beside the last release
 	VIGIE_BINARY=$(abspath bin/vigie) VIGIE_LAST_RELEASE=$(abspath $(VIGIE_LAST_RELEASE)) \
 	  $(GO) test -count=1 -v -run '^TestWidth$$' -parallel $(AT_ONCE) -timeout 120m ./cmd/internal/cli/regiontest \
-	  -width-sizes '$(SIZES)' -width-goals '$(GOALS)'
+	  -width-sizes '$(SIZES)' -width-goals '$(GOALS)' -width-rows '$(ROWS)'
 
 bench-post: build models $(VIGIE_LAST_RELEASE) ## bytes on an edge post's link: for a listed photo, and idle beside the last release
 	VIGIE_BINARY=$(abspath bin/vigie) VIGIE_LAST_RELEASE=$(abspath $(VIGIE_LAST_RELEASE)) VIGIE_MODELS=$(abspath var/models) \

@@ -57,7 +57,11 @@ type site struct {
 func startRegion(t *testing.T) *region {
 	testkit.MarkSize(t, testkit.Medium)
 	t.Parallel()
-	nodes := Start(t, GuideShare, "log.level=debug", "api.metrics_need_key=true")
+	return fillRegion(t, Start(t, GuideShare, "log.level=debug", "api.metrics_need_key=true"))
+}
+
+// fillRegion gives running nodes their staff and their lasting things.
+func fillRegion(t *testing.T, nodes *Region) *region {
 	r := &region{t: t, nodes: nodes, data: newPersonalData()}
 	r.home = r.addSite("the home", nodes.Home, apitest.ListRoles())
 	isKeeper := func(role watchlist.Role) bool { return role == keeper } // A post keeps no list, and refuses that role.

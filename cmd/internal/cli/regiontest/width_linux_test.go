@@ -18,6 +18,7 @@ import (
 var (
 	widthSizes = flag.String("width-sizes", "", "the entries of the short and of the long list")
 	widthGoals = flag.String("width-goals", ".", "a pattern for the names of the goals to measure, or nothing")
+	widthRows  = flag.String("width-rows", ".", "the same for the operations' ids, and for the commands with 'vigie ' before them")
 )
 
 // TestWidth is make bench-width. Each list is imported once, and serves all rows.
@@ -39,15 +40,21 @@ func TestWidth(t *testing.T) {
 
 	// A failure ends only its own country, and the report has the rest.
 	this, release := os.Getenv("VIGIE_BINARY"), os.Getenv("VIGIE_LAST_RELEASE")
+	hasRows := *widthRows != ""
 	t.Run("on", func(t *testing.T) {
-		t.Run("long", func(t *testing.T) { measureCountry(t, this, goals, &report.Long) })
-		t.Run("release", func(t *testing.T) { measureCountry(t, release, ofRelease, &report.Release) })
-		t.Run("short", func(t *testing.T) { measureCountry(t, this, ofGrowth, &report.Short) })
+		t.Run("long", func(t *testing.T) { measureCountry(t, this, goals, hasRows, &report.Long) })
+		t.Run("release", func(t *testing.T) { measureCountry(t, release, ofRelease, false, &report.Release) })
+		t.Run("short", func(t *testing.T) { measureCountry(t, this, ofGrowth, hasRows, &report.Short) })
 	})
 
-	fmt.Fprint(os.Stdout, "\n", report.FormatGoals())
+	if hasRows {
+		fmt.Fprint(os.Stdout, "\n", report.FormatRows())
+	}
+	if len(goals) > 0 {
+		fmt.Fprint(os.Stdout, "\n", report.FormatGoals())
+	}
 	must(t, benchmarks.WriteJSON("../../../../benchmarks/out", "width", report))
-	if len(goals) == len(width.Goals) && report.Long.Entries >= 100_000 && !t.Failed() {
+	if len(goals) == len(width.Goals) && report.Long.Entries >= 100_000 && len(report.Long.Goals) == len(goals) {
 		section := report.Machine.Heading("Results", "make bench-width") + report.FormatGoals()
 		must(t, benchmarks.WriteSection("../../../../docs/benchmarks", "width", section))
 	}
@@ -57,11 +64,11 @@ func isChosen(pattern, name string) bool {
 	return pattern != "" && regexp.MustCompile(pattern).MatchString(name)
 }
 
-// measureCountry starts a country of a program, and measures the goals there.
-func measureCountry(t *testing.T, binary string, goals []width.Goal, into *width.Results) {
+// measureCountry starts a country of a program, and measures the goals there, and then the rows.
+func measureCountry(t *testing.T, binary string, goals []width.Goal, hasRows bool, into *width.Results) {
 	t.Parallel()
-	into.Goals = map[string]width.Result{}
-	if len(goals) == 0 {
+	into.Goals, into.Rows = map[string]width.Result{}, map[string]width.Result{}
+	if len(goals) == 0 && !hasRows {
 		return
 	}
 	country, err := width.Start(t.Context(), binary, into.Entries)
@@ -69,6 +76,9 @@ func measureCountry(t *testing.T, binary string, goals []width.Goal, into *width
 	must(t, err)
 	for _, goal := range goals {
 		into.Goals[goal.Name] = announce(t, goal.Name, width.NewResult(goal.Measure(country, t.Context())))
+	}
+	if hasRows {
+		measureRows(t, country, into.Rows)
 	}
 }
 
