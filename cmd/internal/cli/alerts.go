@@ -64,6 +64,7 @@ type AlertChange struct {
 // standard error and returns nil.
 func (env *Env) WatchAlerts(ctx context.Context) (compare func() *AlertChange) {
 	count := func(unchangedSince int64) (*client.AlertCounts, error) {
+		env.Progress(0, "counting the alerts")
 		// The node that answers a write has applied it, and its own copy is at hand also without a leader.
 		params := &client.CountAlertsParams{Consistency: client.CountAlertsParamsConsistencyLocal, UnchangedSince: unchangedSince}
 		return Answer[client.AlertCounts](env.Client().CountAlerts(ctx, params))

@@ -37,8 +37,9 @@ type Env struct {
 	link        linkFlags
 	lang        string
 	// clients are those that DialWith has made.
-	clients []*client.Client
-	voters  *voters
+	clients  []*client.Client
+	voters   *voters
+	progress Progress
 }
 
 // AddConfigFlag adds --config to a command that reads the configuration file.

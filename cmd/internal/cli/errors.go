@@ -60,6 +60,7 @@ const masterHint = "systemd gives it to the service, by LoadCredentialEncrypted=
 
 // Exit prints the error with which cmd ended, if any, and returns the exit code.
 func (env *Env) Exit(cmd *cobra.Command, err error) int {
+	env.progress.wipe()()
 	if err == nil {
 		return ExitOK
 	}

@@ -11,7 +11,6 @@ import (
 	"text/tabwriter"
 	"time"
 
-	"github.com/schollz/progressbar/v3"
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 	"golang.org/x/term"
@@ -24,6 +23,7 @@ func (env *Env) Emit(v any, table func(w io.Writer)) error {
 	if env.JSON {
 		return env.EmitJSON(v)
 	}
+	env.progress.wipe()()
 	if screen, ok := DetectScreen(env.Out, env.Getenv); ok {
 		return writePage(env.Out, screen, table)
 	}
@@ -173,12 +173,14 @@ func (env *Env) Say(format string, args ...any) error {
 			Done string `json:"done"`
 		}{text})
 	}
+	defer env.progress.wipe()()
 	_, err := fmt.Fprintln(env.Out, env.Fit(env.Out, Printable(text)))
 	return err
 }
 
 // Note prints one line on standard error.
 func (env *Env) Note(format string, args ...any) {
+	defer env.progress.wipe()()
 	fmt.Fprintln(env.Err, env.Fit(env.Err, fmt.Sprintf(format, args...)))
 }
 
@@ -257,16 +259,6 @@ func (l Language) formatAge(ms int64) string {
 
 // Join joins words with commas.
 func Join[T ~string](words []T) string { return Words(English, words) }
-
-// Progress returns a progress bar on standard error. The bar is silent under --json and if that is no terminal.
-func (env *Env) Progress(n int, what string) *progressbar.ProgressBar {
-	if env.JSON || !IsTerminal(env.Err) {
-		return progressbar.DefaultSilent(int64(n), what)
-	}
-	return progressbar.NewOptions(n, progressbar.OptionSetWriter(env.Err), progressbar.OptionSetDescription(what),
-		progressbar.OptionShowCount(), progressbar.OptionShowIts(), progressbar.OptionClearOnFinish(),
-		progressbar.OptionFullWidth(), progressbar.OptionThrottle(100*time.Millisecond))
-}
 
 // Rowf writes a row of one formatted cell.
 func Rowf(w io.Writer, format string, args ...any) { Row(w, fmt.Sprintf(format, args...)) }

@@ -18,6 +18,7 @@ func OneTimePassword() (string, error) { return account.DrawPassword() }
 // ReadSecret asks for a secret without echo on a terminal, and otherwise reads one line of standard input.
 func (e *Env) ReadSecret(lines *bufio.Reader, prompt string) (string, error) {
 	if f, ok := e.In.(*os.File); ok && term.IsTerminal(int(f.Fd())) {
+		defer e.progress.wipe()()
 		fmt.Fprint(e.Err, e.Fit(e.Err, prompt))
 		b, err := term.ReadPassword(int(f.Fd()))
 		fmt.Fprintln(e.Err)

@@ -33,7 +33,9 @@ func (p *Preview) AddFlags(cmd *cobra.Command) *cobra.Command {
 
 // Confirm reports whether to make a change. After a dry run that is false, without an error.
 func (p *Preview) Confirm(ctx context.Context, env *Env, change client.PlannedChange) (bool, error) {
+	env.Progress(0, "checking the effects")
 	cost, err := Answer[client.Cost](env.Client().PreviewChange(ctx, change))
+	env.progress.wipe()()
 	switch {
 	case err != nil && p.DryRun:
 		return false, err

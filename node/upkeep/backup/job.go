@@ -1,6 +1,7 @@
 package backup
 
 import (
+	"cmp"
 	"crypto/sha256"
 	"encoding/hex"
 	"errors"
@@ -44,6 +45,8 @@ type Job struct {
 	TempDir string
 	// Step, if not nil, is called before each piece of the file is written or read. Its error ends the job.
 	Step func() error
+	// Tested, if not nil, gets each piece of the file that the trial restore has read.
+	Tested io.Writer
 }
 
 // Make has write fill PATH.partial, verifies that file, and renames it. For the trial, the file is also encrypted for a key that is
@@ -60,7 +63,7 @@ func (j Job) Make(recipients []age.Recipient, write func(io.Writer, []age.Recipi
 	}
 	err = write(steppedFile{f, j.Step}, append(slices.Clip(recipients), trial.Recipient()))
 	if err == nil {
-		proof, err = Job{Path: f.Name(), TempDir: j.TempDir, Step: j.Step}.Verify(trial)
+		proof, err = Job{Path: f.Name(), TempDir: j.TempDir, Step: j.Step, Tested: j.Tested}.Verify(trial)
 	}
 	if err := durable.Commit(f, j.Path, err); err != nil {
 		return proof, err
@@ -76,7 +79,7 @@ func (j Job) Verify(keys ...age.Identity) (proof Proof, err error) {
 	}
 	defer func() { err = errors.Join(err, f.Close()) }()
 	digest := sha256.New()
-	a, err := Open(io.TeeReader(steppedFile{f, j.Step}, digest), keys...)
+	a, err := Open(io.TeeReader(steppedFile{f, j.Step}, io.MultiWriter(digest, cmp.Or(j.Tested, io.Discard))), keys...)
 	if err == nil {
 		proof.AuditEvents, err = Verify(a, j.TempDir)
 	}

@@ -10,7 +10,6 @@ import (
 	"runtime"
 	"time"
 
-	"github.com/schollz/progressbar/v3"
 	"github.com/spf13/cobra"
 
 	"vigie/cmd/internal/cli"
@@ -171,20 +170,16 @@ func namePipeline(e *apart.Engine) string {
 // progressOptions returns options that show progress on standard error: a bar on a terminal, otherwise a line every
 // ten seconds.
 func progressOptions(env *cli.Env) evalfaces.Options {
-	bars := map[string]*progressbar.ProgressBar{}
 	said := time.Now()
 	return evalfaces.Options{Progress: func(step string, done, total int) {
-		if env.JSON || !cli.IsTerminal(env.Err) {
+		if !env.ShowsProgress() {
 			if done == total || time.Since(said) >= 10*time.Second {
 				env.Note("%s: %d of %d", step, done, total)
 				said = time.Now()
 			}
 			return
 		}
-		if bars[step] == nil {
-			bars[step] = env.Progress(total, step)
-		}
-		_ = bars[step].Set(done)
+		env.SetProgress(step, done, total)
 	}}
 }
 

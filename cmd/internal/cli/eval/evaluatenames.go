@@ -32,13 +32,7 @@ yente's id. The names are sent from this machine to that address.`,
   vigie evaluate names --pairs name_bench_cases.csv --json
   vigie evaluate names --targets list.tsv --queries queries.tsv --against http://127.0.0.1:8084 --engine watchman --plot det.svg`,
 		RunE: func(cmd *cobra.Command, _ []string) error {
-			bar := env.Progress(1, "names")
-			o := evalnames.Options{RulesOnly: rulesOnly, Progress: func(done, total int) {
-				if bar.GetMax() != total {
-					bar.ChangeMax(total)
-				}
-				_ = bar.Set(done)
-			}}
+			o := evalnames.Options{RulesOnly: rulesOnly, Progress: func(done, total int) { env.SetProgress("names", done, total) }}
 			for _, in := range []struct {
 				path string
 				dst  *io.Reader

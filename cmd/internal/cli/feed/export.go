@@ -28,12 +28,14 @@ that it has lost.`,
 		Example: "  vigie partner export MLI /media/usb/mali.vigie",
 		RunE: func(cmd *cobra.Command, args []string) error {
 			params.First = cmd.Flags().Changed("from") && params.From == 0
+			bar := env.ProgressInBytes(0, "exporting")
 			res, err := env.Client().ExportPartnerFeed(cmd.Context(), args[0], params)
 			body, err := cli.Download(res, err)
 			if err != nil {
-				return err
+				return cli.ExplainInterruption(cmd.Context(), err, cli.NoFileWritten)
 			}
-			n, err := cli.SaveBody(args[1], body)
+			n, err := cli.SaveBody(args[1], bar.Count(body))
+			err = cli.ExplainInterruption(cmd.Context(), err, cli.NoFileWritten)
 			return env.Confirm(err, "%s: %d bytes for %s%s", args[1], n, args[0], describeContents(res.Header.Get("X-Vigie-Contents")))
 		},
 	}

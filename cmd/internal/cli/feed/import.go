@@ -44,7 +44,8 @@ is refused. For a partner on release 1.2.0 or older, the error says which file t
 			compare := env.WatchAlerts(cmd.Context())
 			held, err := sendFeed(cmd.Context(), env, f)
 			if err != nil {
-				return fmt.Errorf("%s: %w", args[0], err)
+				return cli.ExplainInterruption(cmd.Context(), fmt.Errorf("%s: %w", args[0], err),
+					"The parts that the node has verified stay. Import the same file again for the rest.")
 			}
 			out := struct {
 				*client.PartnerList
@@ -67,20 +68,18 @@ func sendFeed(ctx context.Context, env *cli.Env, file io.ReadSeeker) (*client.Pa
 	}
 	c := env.Client()
 	var held *client.PartnerList
-	sent := 0
+	bar := env.ProgressInBytes(total, "importing")
 	err = splitFeed(file, func(piece []byte) error {
 		held, err = cli.Answer[client.PartnerList](c.ImportPartnerFile(ctx, country, client.PartnerFile{File: piece}))
-		if sent++; err == nil && cli.IsTerminal(env.Err) && !env.JSON && total > 1 {
-			env.Note("part %d of %d taken over", sent, total)
-		}
+		bar.Add(len(piece))
 		return err
 	})
 	return held, err
 }
 
 // scanFeed reads a whole file, so that damage is found before anything is sent. It returns the country whose feed the
-// file holds and the number of pieces to send.
-func scanFeed(file io.ReadSeeker) (country string, pieces int, err error) {
+// file holds and the bytes of the pieces to send.
+func scanFeed(file io.ReadSeeker) (country string, size int64, err error) {
 	r, err := feed.NewContainerReader(file)
 	if err != nil {
 		return "", 0, hint.Wrap(errors.New("this is no file of 'vigie partner export'"), "Ask the partner for another copy.")
@@ -104,11 +103,14 @@ func scanFeed(file io.ReadSeeker) (country string, pieces int, err error) {
 	if _, err := file.Seek(0, io.SeekStart); err != nil {
 		return "", 0, err
 	}
-	err = splitFeed(file, func([]byte) error { pieces++; return nil })
+	err = splitFeed(file, func(piece []byte) error {
+		size += int64(len(piece))
+		return nil
+	})
 	if err == nil {
 		_, err = file.Seek(0, io.SeekStart)
 	}
-	return country, pieces, err
+	return country, size, err
 }
 
 // isAboutOwnFeed reports whether a part concerns the importing country's own feed.

@@ -30,6 +30,7 @@ type setReport struct {
 	Stops []client.Stop `json:"stops,omitempty"`
 	// isShown tells that the preview has listed the entries already.
 	isShown bool
+	bar     *cli.Progress
 }
 
 // setAct is an act on a selection, with the flags that all of them have.
@@ -117,8 +118,9 @@ func (a *setAct) run(ctx context.Context, env *cli.Env) error {
 	asks := !a.DryRun && !a.Yes && (env.IsAttended() || in.Act != "")
 	plan, done := &setReport{DryRun: true}, &setReport{isShown: asks}
 	batch := fmt.Sprintf("change-%s-%s", time.Now().UTC().Format("20060102"), uuid.NewString()[:8])
+	plan.bar = env.Progress(len(a.ids), "checking the entries")
 	if err := plan.send(ctx, env.Client(), batch, in, a.DryRun || asks); err != nil {
-		return err
+		return cli.ExplainInterruption(ctx, err, "Nothing was changed.")
 	}
 	if len(plan.Results) == 0 && in.Act != "" {
 		return errors.New(env.Language().Text("none of your entries fits: 'vigie entry list' takes the same filters"))
@@ -141,15 +143,18 @@ func (a *setAct) run(ctx context.Context, env *cli.Env) error {
 			return err
 		}
 	}
+	done.bar = env.Progress(len(plan.Results), "changing the entries")
+	forget := context.AfterFunc(ctx, func() { env.Tell("Waiting for the write that is on its way. A second Ctrl-C ends at once.") })
 	err := done.sendCounted(ctx, env.Client(), batch, in, plan.Results)
+	forget()
 	if err != nil && len(done.Results) == 0 {
-		return err
+		return cli.ExplainInterruption(ctx, err, "Nothing was changed.")
 	}
 	if err != nil {
 		err = hint.Wrap(err, "What is changed stays changed. Run the same command again for the rest.")
 	}
 	if in.Act != "" {
-		defer cli.TellWhomToCall(ctx, env)
+		defer cli.TellWhomToCall(context.WithoutCancel(ctx), env) // What has ended before an interruption counts too.
 	}
 	return cli.FailIf(done.Rejected > 0, cmp.Or(env.Print(done, func(w *cli.Printer) { done.write(w, true) }), err))
 }
@@ -180,12 +185,19 @@ func (r *setReport) send(ctx context.Context, c *client.Client, batch string, in
 	if r.Results == nil {
 		r.Results = []client.SetChangeResult{}
 	}
+	requestCtx := ctx
+	if !r.DryRun {
+		requestCtx = context.WithoutCancel(ctx) // Ctrl-C waits for the write that is on its way, so that the counts are exact.
+	}
 	for {
 		if namesPersons {
 			in.Names = max(previewedNames-r.Changed-r.Rejected, 0)
 		}
+		if ctx.Err() != nil {
+			return errors.New("interrupted")
+		}
 		page, err := cli.Retry[client.SetChangeReport](ctx, func() (*http.Response, error) {
-			return c.ChangeEntries(ctx, batch, &client.ChangeEntriesParams{DryRun: r.DryRun}, in)
+			return c.ChangeEntries(requestCtx, batch, &client.ChangeEntriesParams{DryRun: r.DryRun}, in)
 		})
 		if err != nil {
 			return err
@@ -201,6 +213,7 @@ func (r *setReport) send(ctx context.Context, c *client.Client, batch string, in
 			}
 		}
 		r.Results = append(r.Results, page.Results...)
+		r.bar.Add(len(page.Results))
 		if page.Cost != nil {
 			r.Stops = append(r.Stops, page.Cost.Stops...)
 		}
@@ -214,15 +227,35 @@ func (r *setReport) send(ctx context.Context, c *client.Client, batch string, in
 	}
 }
 
+// maxListed is the most lines of one kind in a result. Of more, it gives the count.
+const maxListed = 20
+
+// chooseListed returns the first changed and the first rejected entries, and how many of them it has left out.
+func (r *setReport) chooseListed() (listed []client.SetChangeResult, unlisted int) {
+	listsChanged := r.DryRun || (!r.isShown && r.Changed <= maxListed)
+	counts := map[client.SetChangeResultOutcome]int{}
+	for _, result := range r.Results {
+		counts[result.Outcome]++
+		switch {
+		case result.Outcome == "unchanged", result.Outcome == "changed" && !listsChanged:
+		case counts[result.Outcome] > previewedNames:
+			unlisted++
+		default:
+			listed = append(listed, result)
+		}
+	}
+	return listed, unlisted
+}
+
 // write prints the report. isLast is false for the preview that a question follows.
 func (r *setReport) write(w *cli.Printer, isLast bool) {
 	describe := func(f client.SetFields) string {
 		return w.Text("%s, review by %s", cmp.Or(strings.Join(f.ReleasableTo, " "), w.Text("no country")), cli.FormatDate(f.ReviewBy))
 	}
-	for _, result := range r.Results {
+	listed, unlisted := r.chooseListed()
+	for _, result := range listed {
 		entry := strings.TrimSpace(result.EntryId + " " + result.Name)
 		switch {
-		case result.Outcome == "changed" && r.isShown:
 		case result.Before.Status != result.After.Status:
 			statuses := w.Word(result.Before.Status) + " → " + w.Word(result.After.Status)
 			cli.Row(w, entry, cli.Dash(result.CaseReference), statuses, result.Successor)
@@ -234,6 +267,9 @@ func (r *setReport) write(w *cli.Printer, isLast bool) {
 		case result.Outcome == "rejected":
 			cli.Row(w, entry, w.Text("REJECTED: %s", w.Word(result.Code)))
 		}
+	}
+	if unlisted > 0 {
+		w.Rowf("… and %d more: --json lists all.", unlisted)
 	}
 	if !isLast {
 		w.Rowf("%d to change, %d already so, %d rejected.", r.Changed, r.Unchanged, r.Rejected)

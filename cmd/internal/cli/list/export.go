@@ -94,6 +94,7 @@ func saveExport(cmd *cobra.Command, env *cli.Env, in client.ListExport, file str
 	}
 	var refused error
 	err = durable.Write(file, 0o600, func(w io.Writer) error {
+		bar := env.ProgressInBytes(0, "exporting")
 		res, err := c.ExportList(cmd.Context(), in)
 		var body io.ReadCloser
 		if body, refused = cli.Download(res, err); refused != nil {
@@ -101,13 +102,13 @@ func saveExport(cmd *cobra.Command, env *cli.Env, in client.ListExport, file str
 		}
 		defer body.Close()
 		report.Entries, _ = strconv.Atoi(res.Header.Get("X-Vigie-Entries")) // the count is only shown
-		if report.Bytes, err = io.Copy(w, body); err != nil {
+		if report.Bytes, err = io.Copy(w, bar.Count(body)); err != nil {
 			return hint.Wrap(fmt.Errorf("the export broke off: %w", err),
 				"No file was written. Run the command again; if it fails again, the node's log says why.")
 		}
 		return nil
 	})
-	return report, cmp.Or(refused, err)
+	return report, cli.ExplainInterruption(cmd.Context(), cmp.Or(refused, err), cli.NoFileWritten)
 }
 
 func writeExportReport(w io.Writer, report exportReport, in *client.ListExport) {

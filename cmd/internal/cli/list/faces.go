@@ -83,8 +83,7 @@ how to continue.`,
 
 // run checks page after page, and repairs if there is a reason.
 func (k *faceCheck) run(ctx context.Context, env *cli.Env, reason string) error {
-	c, bar := env.Client(), env.Progress(-1, "photos checked")
-	defer bar.Close()
+	c, bar := env.Client(), env.Progress(0, "photos checked")
 	for {
 		page, err := cli.Answer[client.FaceCheck](c.CheckFaces(ctx, &client.CheckFacesParams{Cursor: k.Next}))
 		if err != nil {
@@ -94,7 +93,7 @@ func (k *faceCheck) run(ctx context.Context, env *cli.Env, reason string) error 
 			k.add(ctx, c, finding, reason)
 		}
 		k.Checked, k.NoPhoto, k.Next = k.Checked+page.Checked, k.NoPhoto+page.NoPhoto, page.Next
-		_ = bar.Add(page.Checked) // A bar that can't be drawn is no reason to stop.
+		bar.Add(page.Checked)
 		if k.Next == "" {
 			return nil
 		}

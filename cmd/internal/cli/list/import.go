@@ -285,8 +285,16 @@ func writeFindings(w io.Writer, lines, good int, problems, warnings []listfile.P
 			cli.Row(w, describe(x))
 		}
 	}
+	counts, unlisted := map[string]int{}, 0
 	for _, x := range warnings {
-		cli.Row(w, "WARNING: "+describe(x))
+		if counts[x.Code]++; counts[x.Code] > maxListed && !cli.IsPiped(w) {
+			unlisted++
+		} else {
+			cli.Row(w, "WARNING: "+describe(x))
+		}
+	}
+	if unlisted > 0 {
+		cli.Rowf(w, "… and %d more warnings of these kinds. A pipe gets all, also in a dry run.", unlisted)
 	}
 	cli.Rowf(w, "%d lines, %d good, %d problems.", lines, good, len(problems))
 }
@@ -294,6 +302,7 @@ func writeFindings(w io.Writer, lines, good int, problems, warnings []listfile.P
 // check reads every line and keeps those that can be written.
 func (im *importRun) check(records iter.Seq2[*listfile.Record, error]) ([]*listfile.Record, error) {
 	now, r := time.Now(), &im.report
+	im.env.Progress(0, "reading the list")
 	good, err := listfile.CheckLines(records, &r.Lines, &r.Problems,
 		func(rec *listfile.Record) []listfile.Problem { return rec.Check(now) })
 	if err != nil {

@@ -29,8 +29,7 @@ type batchLoop[L any] struct {
 
 // run sends count lines, and shows its progress.
 func (b batchLoop[L]) run(ctx context.Context, env *cli.Env, count int) error {
-	bar := env.Progress(count, "import")
-	defer func() { _ = bar.Finish() }()
+	bar := env.Progress(count, "sending lines")
 	g, ctx := errgroup.WithContext(ctx)
 	g.SetLimit(b.parallel)
 	var open []L
@@ -40,7 +39,7 @@ func (b batchLoop[L]) run(ctx context.Context, env *cli.Env, count int) error {
 		open, size = nil, 0
 		g.Go(func() error {
 			err := b.send(ctx, lines)
-			_ = bar.Add(len(lines))
+			bar.Add(len(lines))
 			return err
 		})
 	}
@@ -54,7 +53,7 @@ func (b batchLoop[L]) run(ctx context.Context, env *cli.Env, count int) error {
 		case err != nil:
 			return cmp.Or(g.Wait(), err)
 		case line == nil:
-			_ = bar.Add(1)
+			bar.Skip(1)
 			continue
 		case len(open) == b.maxLines || size+bytes > chunkPhotos:
 			flush()

@@ -194,6 +194,7 @@ file. LIST may be a pipe, or - for the standard input.`,
 // importList reads a list, makes its plan, and carries it out unless this is a dry run.
 func (im *importRun) importList(ctx context.Context, opt listfile.Options, read *readFlags) error {
 	opt.Photos, opt.FileName, opt.Done = im.photos.index, im.fileName(), ctx.Done()
+	im.env.Progress(0, "reading the list")
 	edition, err := im.readEdition(ctx, opt)
 	if err != nil {
 		return err
@@ -215,6 +216,7 @@ func (im *importRun) importList(ctx context.Context, opt listfile.Options, read 
 	im.isEdition = source != "" || list.SourceFormat() != ""
 	im.list, im.report.Reading, im.report.Plan = list, newReading(list), &plan{}
 	im.report.Reading.List, im.report.Reading.Proposal = source, client.ListProposal(edition.Proposal)
+	im.env.Progress(0, "comparing with the stored list")
 	if err := im.recognise(ctx, source); err != nil {
 		return err
 	}
@@ -223,6 +225,7 @@ func (im *importRun) importList(ctx context.Context, opt listfile.Options, read 
 	im.confirmGone()
 	im.report.Lines, im.report.Problems, im.report.Warnings = list.Lines, list.Problems, list.Warnings
 	im.finish = func() error {
+		im.env.Progress(0, "finishing")
 		err := im.settleGone(ctx)
 		if im.rememberSettings(ctx, edition); err != nil {
 			return err

@@ -200,6 +200,10 @@ func (p *plan) writeSteps(w io.Writer, isDryRun bool) {
 	steps := slices.DeleteFunc(slices.Clone(p.Steps), func(s planStep) bool {
 		return !isDryRun && s.Outcome != listfile.Update && s.Outcome != listfile.Held && !s.IsOtherPerson
 	})
+	isPlainUpdate := func(s planStep) bool { return s.Outcome == listfile.Update && !s.IsOtherPerson }
+	if rest := slices.DeleteFunc(slices.Clone(steps), isPlainUpdate); !isDryRun && !cli.IsPiped(w) && len(steps)-len(rest) > maxListed {
+		steps = rest // The summary counts them.
+	}
 	var changes [][]any
 	for i, s := range steps {
 		if i == 0 {

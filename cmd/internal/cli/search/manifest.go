@@ -9,7 +9,6 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/schollz/progressbar/v3"
 	"github.com/spf13/cobra"
 
 	"vigie/api/client"
@@ -111,12 +110,9 @@ func readManifestFile(env *cli.Env, path string) ([]byte, error) {
 
 // runManifest screens a manifest. It prints the travellers that were searched even if the answer broke off.
 func runManifest(cmd *cobra.Command, env *cli.Env, req client.ManifestRequest) error {
-	var bar *progressbar.ProgressBar
+	env.Progress(0, "reading the list")
 	result, broken := env.Client().ScreenManifest(cmd.Context(), req, func(sofar *client.ManifestResult) {
-		if bar == nil {
-			bar = env.Progress(sofar.Persons, env.Language().Word("travellers"))
-		}
-		_ = bar.Set(len(sofar.Travellers)) // A bar that can't be drawn is no reason to stop.
+		env.SetProgress("travellers", len(sofar.Travellers), sofar.Persons)
 	})
 	if result == nil {
 		return cli.Check(nil, broken) // Check adds the hint that fits the error.

@@ -124,7 +124,7 @@ func runBackup(ctx context.Context, env *cli.Env, f backupFlags) error {
 		Dir: c.Node.DataDir, NodeKeyFile: c.Node.NodeKeyFile, ClusterKeyFile: c.Node.ClusterKeyFile, Version: env.Build().Version, Now: clock.now,
 	}}
 	defer job.close()
-	rep, err := job.run(ctx)
+	rep, err := job.run(ctx, env)
 	if backup.IsNoRoom(err) && f.keep > 0 {
 		// As many as --keep stay until the new backup is verified.
 		freed, undeleted := folder.DeleteOld(ctx, f.keep, "")
@@ -134,7 +134,7 @@ func runBackup(ctx context.Context, env *cli.Env, f backupFlags) error {
 		if len(freed) > 0 {
 			env.Note("note: the disk is full, so the backups beyond --keep were deleted first")
 			job.close()
-			rep, err = job.run(ctx)
+			rep, err = job.run(ctx, env)
 			rep.Deleted = freed
 		}
 	}

@@ -27,7 +27,7 @@ type backupJob struct {
 	running *backup.Client
 }
 
-func (j *backupJob) run(ctx context.Context) (rep backupReport, err error) {
+func (j *backupJob) run(ctx context.Context, env *cli.Env) (rep backupReport, err error) {
 	if _, err := os.Lstat(j.path); err == nil {
 		return rep, cli.Usagef("%s exists; a backup never replaces another", j.path)
 	}
@@ -35,12 +35,16 @@ func (j *backupJob) run(ctx context.Context) (rep backupReport, err error) {
 	if j.incomplete {
 		j.opt.Lacking = func(record string, _ watchlist.BlobID) { lackedBy = append(lackedBy, record) }
 	}
-	proof, err := backup.Job{Path: j.path}.Make(j.recipients, func(w io.Writer, to []agefile.Recipient) error {
-		return j.write(ctx, w, to)
+	bar := env.ProgressInBytes(0, "writing the backup")
+	job := backup.Job{Path: j.path, Step: ctx.Err, Tested: bar}
+	proof, err := job.Make(j.recipients, func(w io.Writer, to []agefile.Recipient) error {
+		err := j.write(ctx, io.MultiWriter(w, bar), to)
+		env.ProgressInBytes(bar.Done(), "testing the backup")
+		return err
 	})
 	rep = makeReport(j.path, proof)
 	rep.LackedBy = lackedBy
-	return rep, explainNoRoom(err)
+	return rep, cli.ExplainInterruption(ctx, explainNoRoom(err), cli.NoFileWritten)
 }
 
 // write reads the data folder of a stopped node, or asks the node if it runs.

@@ -110,9 +110,10 @@ tells the cluster that its key still opens a backup, which is due every 90 days.
 			for i, key := range keys {
 				keys[i] = watchedKey{key, &opener}
 			}
-			proof, err := backup.Job{Path: args[0]}.Verify(keys...)
+			bar := env.ProgressInBytes(readFileSize(args[0]), "testing the backup")
+			proof, err := backup.Job{Path: args[0], Step: cmd.Context().Err, Tested: bar}.Verify(keys...)
 			if err != nil {
-				return explainNoRoom(err)
+				return cli.ExplainInterruption(cmd.Context(), explainNoRoom(err), "The backup is not tested. Run the command again.")
 			}
 			rep := makeReport(args[0], proof)
 			if key, ok := opener.(*agefile.X25519Identity); ok {

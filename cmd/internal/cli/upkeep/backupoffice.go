@@ -23,6 +23,7 @@ func backupNowCmd(env *cli.Env) *cobra.Command {
 		Long: "Waits until the backup is verified, and lies at the destination if there is one. The cluster goes on if you stop waiting.",
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			ctx, c := cmd.Context(), env.Client()
+			env.Progress(0, "waiting for the backup")
 			state, err := cli.Answer[client.Backups](c.MakeBackup(ctx))
 			for err == nil && state.Pending {
 				if err = wait.Sleep(ctx, 250*time.Millisecond); err == nil {
@@ -30,7 +31,7 @@ func backupNowCmd(env *cli.Env) *cobra.Command {
 				}
 			}
 			if err != nil {
-				return err
+				return cli.ExplainInterruption(ctx, err, "If the cluster has begun the backup, it goes on: see 'vigie backup list'.")
 			}
 			if state.Failure != "" {
 				return hint.Wrap(errors.New(state.Failure), "Mend that. The cluster tries again by itself, at least once an hour.")
@@ -161,9 +162,9 @@ func fetchBackup(ctx context.Context, env *cli.Env, name, file string) error {
 	if err != nil {
 		return err
 	}
-	size, err := cli.SaveBody(file, body)
+	size, err := cli.SaveBody(file, env.ProgressInBytes(0, "fetching the backup").Count(body))
 	if err != nil {
-		return hint.Wrap(err, "No file was written. Run the command again.")
+		return cli.ExplainInterruption(ctx, hint.Wrap(err, cli.NoFileWritten), cli.NoFileWritten)
 	}
 	return env.Emit(struct {
 		Name  string `json:"name"`

@@ -90,6 +90,7 @@ func applyFsckConfig(env *cli.Env, opt *offline.FsckOptions) error {
 func runFsck(ctx context.Context, env *cli.Env, opt offline.FsckOptions) error {
 	opt.Progress = fsckProgress(env)
 	rep, err := offline.Fsck(ctx, opt)
+	err = cli.ExplainInterruption(ctx, err, "The folder is as it was, and is not checked. Run the command again.")
 	switch {
 	case errors.Is(err, datadir.ErrInUse):
 		return cli.WithExitCode(hint.Wrap(err, "Stop the node first: systemctl stop vigie. 'vigie doctor' checks a running one."), exitNotChecked)
@@ -99,8 +100,11 @@ func runFsck(ctx context.Context, env *cli.Env, opt offline.FsckOptions) error {
 	return cli.FailIf(!rep.Clean, env.Emit(rep, func(w io.Writer) { writeFsckReport(w, rep) }))
 }
 
-// fsckProgress returns a function that prints the progress of a long check on standard error, every five seconds.
+// fsckProgress returns a function that shows the progress of a long check. Without a terminal, it prints a line every five seconds.
 func fsckProgress(env *cli.Env) func(part string, done, total int) {
+	if env.ShowsProgress() {
+		return env.SetProgress
+	}
 	const every = 5 * time.Second
 	last := time.Now()
 	return func(part string, done, total int) {

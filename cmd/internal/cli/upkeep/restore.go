@@ -101,7 +101,7 @@ func RestoreCmd(env *cli.Env) *cobra.Command {
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
 		out, err := runRestore(cmd.Context(), env, args[0], own, flags)
 		if out == nil {
-			return err
+			return cli.ExplainInterruption(cmd.Context(), err, "Nothing was restored. Run the command again.")
 		}
 		return errors.Join(env.Emit(out, func(w io.Writer) { writeRestore(w, out) }), err)
 	}
@@ -119,8 +119,13 @@ func runRestore(ctx context.Context, env *cli.Env, source string, own restoreFla
 	if err != nil {
 		return nil, fmt.Errorf("open the backup: %w", err)
 	}
-	defer func() { err = errors.Join(err, f.Close()) }()
-	a, err := backup.Open(f, keys...)
+	keepOpen := context.AfterFunc(ctx, func() { _ = f.Close() }) // Ctrl-C makes the next read fail.
+	defer func() {
+		if keepOpen() {
+			err = errors.Join(err, f.Close())
+		}
+	}()
+	a, err := backup.Open(env.ProgressInBytes(readFileSize(source), "restoring").Count(f), keys...)
 	if err != nil {
 		return nil, err
 	}

@@ -16,6 +16,14 @@ import (
 	"vigie/node/upkeep/backup"
 )
 
+// readFileSize returns 0 for anything but a plain file.
+func readFileSize(path string) int64 {
+	if info, err := os.Stat(path); err == nil && info.Mode().IsRegular() {
+		return info.Size()
+	}
+	return 0
+}
+
 // openSource opens the backup to restore: a file, the newest backup at a destination, or the one whose name ends a destination's path.
 func openSource(ctx context.Context, env *cli.Env, source, secretFile string) (io.ReadCloser, error) {
 	var secret []byte
