@@ -57,9 +57,16 @@ test('a courier takes one download and one upload', { skip: missing && `missing 
   await press(page, 'Lire son fichier')
   await upload((await readFile(file)).subarray(0, -100))
   await dialog.getByText('Ce fichier est abîmé').waitFor()
-  await upload(await readFile(file))
+  const held = Promise.withResolvers()
+  await page.route('**/files', () => held.resolve(), { times: 1 }) // No answer comes.
+  await Promise.all([held.promise, upload(await readFile(file))])
+  await dialog.getByRole('progressbar').waitFor()
+  await shot(page, 'courier-progress')
+  await press(dialog, 'Arrêter')
+  await dialog.getByText('Reprenez').waitFor()
+  await press(dialog, 'Lire son fichier')
   await page.getByRole('status').getByText(/Mali.*40/).waitFor()
-  assert.ok(pieces > 1)
+  assert.ok(pieces > 2)
   await accessible(page, 'courier')
   await shot(page, 'courier', { fullPage: true })
 

@@ -23,8 +23,17 @@ test('an administrator exports the filtered list, and another one is told', asyn
   const downloads = []
   page.on('download', (download) => downloads.push(download))
 
-  await page.route('**/v1/exports', (route) => route.abort(), { times: 1 })
-  await write()
+  const held = Promise.withResolvers()
+  await page.route('**/v1/exports', () => held.resolve(), { times: 1 }) // No answer comes.
+  await Promise.all([held.promise, write()])
+  await page.getByRole('progressbar').waitFor()
+  await shot(page, 'office-export-progress')
+  await page.getByRole('button', { name: 'Arrêter' }).click()
+  await page.getByText('aucun fichier n’a été enregistré').waitFor()
+
+  const broken = Promise.withResolvers()
+  await page.route('**/v1/exports', (route) => route.abort().then(broken.resolve), { times: 1 })
+  await Promise.all([broken.promise, write()])
   await page.getByText('aucun fichier n’a été enregistré').waitFor()
 
   // A test can't move the node's clock, so the refusal of an old sign-in is put in its place.

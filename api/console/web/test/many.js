@@ -48,12 +48,25 @@ test('a case of 300 is ended, 20 come back, and each has one row and one history
       await shot(page, `office-many-${name}-${size}`)
     }
   }
-  async function write(button, done) {
+  /** Holds the second request of a write, stops there, and goes on. */
+  async function stopHalfway(button) {
+    let writes = 0
+    const held = Promise.withResolvers()
+    await page.route((url) => url.search === '?dry_run=false', (route) => (++writes === 2 ? held.resolve() : route.continue()))
+    await Promise.all([held.promise, press(page, button)])
+    await page.getByRole('progressbar', { name: /Fiches traitées\s: 256 sur 300/ }).waitFor()
+    await look('progress')
+    await press(page, 'Arrêter')
+    await page.getByText(/256 sur 300\. Une partie/).waitFor()
+    await look('stopped')
+    await press(page, 'Reprendre l’écriture')
+  }
+  async function write(button, done, begin = (name) => press(page, name)) {
     await page.getByLabel('Motif').fill('Ordonnance du juge')
     await press(page, 'Voir ce qui changerait')
     await page.getByRole('button', { name: button }).waitFor()
     await look(button.split(' ')[0])
-    await press(page, button)
+    await begin(button)
     await page.getByText(done).waitFor()
   }
   const inDays = (days) => new Date(Date.now() + days * 86_400_000).toISOString()
@@ -76,7 +89,7 @@ test('a case of 300 is ended, 20 come back, and each has one row and one history
   await look('filter')
   await follow('Retirer')
   await page.getByRole('group').getByRole('button').nth(1).click()
-  await write('Retirer 300 fiches', 'Modifiées : 300.')
+  await write('Retirer 300 fiches', 'Modifiées : 300.', stopHalfway)
 
   await follow('Voir ces fiches')
   await page.getByText('Ces 300 personnes').waitFor()

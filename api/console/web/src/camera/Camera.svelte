@@ -171,7 +171,7 @@
       </p>
     </div>
     <div class="row shoot">
-      {@render tool(t('photo.close'), X, close)}
+      {@render tool(t('close'), X, close)}
       {#if hasShutter}<Shutter enabled={canShoot()} onclick={shoot} />{/if}
       {@render tool(t('photo.turn'), RefreshCw, turn)}
     </div>

@@ -12,7 +12,7 @@
   <h2 id="frame-title">{t('photo.whose')}</h2>
   <div class="picture"><img src={traveller.camera.photo?.url} alt={t('photo.title')} /></div>
   <div class="row" role="presentation" onclickcapture={unread.stopTap}>
-    <button type="button" aria-disabled={unread.isActive} onclick={() => answer(false)}>{t('photo.whose.no')}</button>
-    <button type="button" aria-disabled={unread.isActive} onclick={() => answer(true)}>{t('photo.whose.yes')}</button>
+    <button type="button" aria-disabled={unread.isActive} onclick={() => answer(false)}>{t('no')}</button>
+    <button type="button" aria-disabled={unread.isActive} onclick={() => answer(true)}>{t('yes')}</button>
   </div>
 </dialog>

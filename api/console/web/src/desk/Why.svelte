@@ -9,7 +9,7 @@
 </script>
 
 <details>
-  <summary><span>{t('why.title')}</span> <span class="now">{t(`why.purpose.${purpose}`)} · {reason}</span></summary>
+  <summary><span>{t('reason')}</span> <span class="now">{t(`why.purpose.${purpose}`)} · {reason}</span></summary>
   <div class="field">
     <label for="purpose">{t('why.purpose')}</label>
     <select id="purpose" bind:value={() => purpose, (p) => (why.purpose = p)}>

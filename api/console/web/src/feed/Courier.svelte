@@ -1,7 +1,7 @@
 <!-- Lists that travel as files, where there is no link between two countries. -->
 <script lang="ts">
   import { base64 } from '../camera/photo'
-  import { Act, answer, api, Ask, Card, country, Note, number, Row, type Schemas, Sending, t } from '../office/kit'
+  import { Act, answer, api, Ask, Card, country, Note, number, Progress, Row, type Schemas, Sending, t } from '../office/kit'
   import { servedVersion } from '../person/stops'
   import { splitFile } from './container'
   import Export from './Export.svelte'
@@ -14,6 +14,7 @@
   let file = $state.raw<File | null>(null)
   let taken = $state('')
   let isDamaged = $state(false)
+  let sent = $state({ done: 0, total: 0 })
 
   async function take() {
     if (!file) return false
@@ -23,6 +24,7 @@
     if (!pieces) return false
     let entries = 0
     for (const [i, piece] of pieces.entries()) {
+      sent = { done: i, total: pieces.length }
       const got = await sending.run([path, i], async (_, signal) =>
         answer(api.POST('/v1/partners/{country}/files', { params: { path }, body: { file: await base64({ bytes: piece }) }, signal })))
       if (!got) return false
@@ -30,6 +32,7 @@
     }
     taken = t('courier.taken', { name, n: number(entries) })
     file = null
+    sent.total = 0
     done()
     return true
   }
@@ -51,6 +54,8 @@
     <label class="button">
       <input type="file" class="unseen" onchange={(e) => (file = e.currentTarget.files?.[0] ?? null)} />{file?.name ?? t('import.choose')}
     </label>
+    {#if sending.busy}<Progress text="{sent.done} / {sent.total}" {...sent} stop={() => sending.cancel()} />
+    {:else if sent.total && !sending.problem}<Note>{t('run.partly')}</Note>{/if}
     {#if isDamaged}<Note role="alert">{t('import.damaged')}</Note>{/if}
   </Ask>
 {/if}

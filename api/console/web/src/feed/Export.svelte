@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { answer, api, Note, Row, type Schemas, Sending, t } from '../office/kit'
+  import { answer, api, Note, Progress, Row, type Schemas, Sending, t } from '../office/kit'
   import { save } from '../audit/log/save'
   import Problem from '../ui/Problem.svelte'
 
@@ -10,9 +10,8 @@
 
   async function download() {
     contents = null
-    const got = await sending.run(country, async () => {
-      // A file with many photos may take longer than the timeout of a write.
-      const call = api.GET('/v1/partners/{country}/feed', { params: { path: { country } }, parseAs: 'blob' })
+    const got = await sending.run(country, async (_, __, untimed) => {
+      const call = api.GET('/v1/partners/{country}/feed', { params: { path: { country } }, parseAs: 'blob', signal: untimed })
       return { file: await answer(call), told: (await call).response.headers.get('X-Vigie-Contents') }
     })
     if (!got) return
@@ -24,6 +23,7 @@
 <Row title={t('courier.write')} note={t('courier.help')}>
   <button type="button" disabled={sending.busy} onclick={download}>{t('courier.write')}</button>
   <div role="status" style:flex-basis="100%">
+    {#if sending.busy}<Progress text={t('courier.write')} stop={() => sending.cancel()} />{/if}
     <Problem of={sending.problem} />
     {#if contents}
       <Note tone="good">{t('export.holds', contents)}</Note>

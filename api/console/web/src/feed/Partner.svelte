@@ -19,7 +19,7 @@
   const grants = $derived(policy.grants.filter((grant) => grant.partner === code))
   const sending = $derived(partner?.sending)
   const tabs: [string, string][] = $derived([
-    ['', t('page.state')], ['files', t('courier.title')], ['disclosed', t('disclosed.title')], ['acts', t('page.acts')],
+    ['', t('tab.overview')], ['files', t('courier.title')], ['disclosed', t('disclosed.title')], ['acts', t('page.acts')],
   ])
   /** Nothing could be taken back from the partner at its removal. */
   let keepsList = $state(false)
@@ -83,7 +83,7 @@
   {#if keepsList}<Note role="alert">{t('former.kept', { name })}</Note>{/if}
   <Note tone={isFormer ? 'warn' : 'calm'}>{t(isFormer ? 'former.lacks' : 'partner.absent')}</Note>
   {#if isFormer}
-    <Card title={t('returned.todo')}>
+    <Card title={t('today.tasks')}>
       <ul class="rows">
         <Export country={code} />
         <Act look="row" label={t('former.forget')} help={t('former.forget.help')} {done} failed={done} send={({ header, signal }) =>

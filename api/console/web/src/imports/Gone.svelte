@@ -90,7 +90,7 @@
         <div class="does">
           {#if offered.length}
             <button type="button" class={{ main: !isDoubtful(offered) }} onclick={() => openQuestion(offered)}>
-              {t('gone.withdraw', { n: offered.length })}
+              {t('many.write.end', { n: offered.length })}
             </button>
           {/if}
           <button type="button" onclick={() => (asksToKeep = true)}>{t('gone.keep', { n: open.length + more })}</button>
@@ -117,7 +117,7 @@
     {const keep = $derived(t('gone.keep', { n: open.length + more }))}
     <Ask title={keep} go={keep} {sending} submit={keepAll} close={() => (asksToKeep = false)}><p>{t('gone.keep.help')}</p></Ask>
   {:else if asked.length}
-    <Ask title={t('gone.withdraw', { n: asked.length })} go={t('entry.withdraw')} {sending} submit={withdrawAll}
+    <Ask title={t('many.write.end', { n: asked.length })} go={t('entry.withdraw')} {sending} submit={withdrawAll}
       close={() => (asked = [])} reason={t('entry.withdraw.reason')} hint={t('reason.hint')}>
       {#if asked.length === 1}<p><strong><bdi>{asked[0]!.name}</bdi></strong></p>{/if}
       <p>{t('leaving.undo')}</p>

@@ -1,7 +1,7 @@
 <!-- The last two steps: the plan, and what came of writing it. -->
 <script lang="ts">
   import Change from '../list/alerts/Change.svelte'
-  import { Card, Fault, Note, number, t } from '../office/kit'
+  import { Card, Fault, Note, number, Progress, t } from '../office/kit'
   import { countLines, isHeld, isUnwanted, makeRowNamer, nameColumns } from './findings'
   import Findings from './Findings.svelte'
   import Gone from './Gone.svelte'
@@ -34,10 +34,9 @@
 <Card title={t(undone === run ? 'change.undo' : `run.${stage}`)}>
   <Undo bind:this={undo} {kind} changed={() => (undone = run)} />
   {#if run.busy}
-    <progress max={run.total} value={run.done} aria-label={t(`run.${run.phase}`)}></progress>
-    <p role="status">{t('run.progress', { done: number(run.done), total: number(run.total) })}</p>
+    {const text = $derived(t('run.progress', { done: number(run.done), total: number(run.total) }))}
+    <Progress {text} done={run.done} total={run.total} stop={() => run.stop()} />
     {#if run.sending.state === 'waiting'}<Note role="alert">{t('send.waiting')}</Note>{/if}
-    <button type="button" onclick={() => run.stop()}>{t('run.stop')}</button>
   {:else if undone === run}<button type="button" class="main" onclick={forgetFile}>{t('import.other')}</button>
   {:else}
     <Fault of={run.sending.problem ?? upload.sending.problem} />
@@ -72,7 +71,7 @@
       {#if run.phase === 'checked' && (run.good || run.stated.length || reading.settings) && isCurrent}
         <button class={{ main: !reading.holds?.length }} onclick={() => run.write()}>
           {#if run.good}{t(`run.write.${kind.name}`, { n: run.good })}
-          {:else}{run.stated.length ? t('gone.withdraw', { n: run.stated.length }) : t('run.record')}{/if}
+          {:else}{run.stated.length ? t('many.write.end', { n: run.stated.length }) : t('run.record')}{/if}
         </button>
       {:else if run.phase === 'stopped'}<button class="main" onclick={() => run.write()}>{t('run.resume')}</button>
       {:else if run.phase === 'ready'}<button class="main" onclick={() => run.check()}>{t('import.check')}</button>

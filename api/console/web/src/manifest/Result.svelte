@@ -1,5 +1,6 @@
 <script lang="ts">
   import { advice, age, Banner, begin, colon, country, Icon, moment, Problem, session, word } from '../shell/kit'
+  import Progress from '../ui/Progress.svelte'
   import { looks, openStates, type State, states } from './passenger.svelte'
   import Row from './Row.svelte'
   import { screening } from './screening.svelte'
@@ -35,13 +36,8 @@
 
 <p class="subject"><bdi>{subject.filter(Boolean).join(' · ')}</bdi></p>
 {#if screening.running}
-  <div class="progress">
-    <label>
-      {t('manifest.progress', { done: screening.progress, all: result.persons })}
-      <progress max={result.persons} value={screening.progress}></progress>
-    </label>
-    <button type="button" onclick={() => screening.stop()}>{t('manifest.stop')}</button>
-  </div>
+  <Progress text={t('manifest.progress', { done: screening.progress, all: result.persons })} done={screening.progress}
+    total={result.persons} stop={() => screening.stop()} />
 {/if}
 <div role="status">
   {#if summary[0]}

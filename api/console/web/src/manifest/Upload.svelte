@@ -42,5 +42,5 @@
   {#if screening.obstacle}<p class="problem" role="alert"><Icon /> {t(`manifest.${screening.obstacle}`)}</p>{/if}
   <Problem of={screening.problem} />
   <button class="main" aria-disabled={screening.running}>{t(screening.running ? 'verdict.sending' : 'manifest.start')}</button>
-  {#if screening.running}<button type="button" class="quiet" onclick={() => screening.stop()}>{t('manifest.stop')}</button>{/if}
+  {#if screening.running}<button type="button" class="quiet" onclick={() => screening.stop()}>{t('interrupt')}</button>{/if}
 </form>

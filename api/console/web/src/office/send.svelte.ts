@@ -32,8 +32,8 @@ export class Sending {
     return this.state !== 'still'
   }
 
-  /** Sends what names the request, values and revision; undefined when it was refused or given up. */
-  async run<T>(what: unknown, send: (key: string, signal: AbortSignal) => Promise<T>): Promise<T | undefined> {
+  /** Sends what names the request, values and revision; undefined when it was refused or given up. A download takes `untimed`. */
+  async run<T>(what: unknown, send: (key: string, signal: AbortSignal, untimed: AbortSignal) => Promise<T>): Promise<T | undefined> {
     if (this.busy) return
     const of = JSON.stringify(what)
     if (of !== this.of) [this.of, this.key] = [of, crypto.randomUUID()]
@@ -45,7 +45,7 @@ export class Sending {
       for (;;) {
         this.state = 'sending'
         try {
-          const got = await send(this.key, withTimeout(call.signal, patience))
+          const got = await send(this.key, withTimeout(call.signal, patience), call.signal)
           this.of = ''
           return call.signal.aborted ? undefined : got
         } catch (e) {

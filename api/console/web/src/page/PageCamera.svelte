@@ -48,7 +48,7 @@
   <p role="status">{t(isFrozen ? 'photo.frozen' : 'page.guide')}</p>
 </div>
 <div class="row shoot">
-  <button type="button" class="quiet" onclick={onclose}>{t('photo.close')}</button>
+  <button type="button" class="quiet" onclick={onclose}>{t('close')}</button>
   <button type="button" class="shutter" disabled={!ready || isFrozen} aria-label={t('page.take')} onclick={() => ontake(video)}></button>
   <span></span>
 </div>

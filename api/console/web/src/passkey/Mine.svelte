@@ -38,5 +38,5 @@
   <p class="fine" role="status">{told}</p>
   <Problem of={failure} />
   <Add done={() => look(t('passkey.done'))} />
-  <p class="row"><button type="button" onclick={() => dialog.close()}>{t('photo.close')}</button></p>
+  <p class="row"><button type="button" onclick={() => dialog.close()}>{t('close')}</button></p>
 </dialog>

@@ -19,7 +19,7 @@
   <dialog aria-label={t('faces.enlarge')} onclose={() => (isEnlarged = false)} {@attach (dialog) => dialog.showModal()}>
     <form method="dialog">
       <span class="hint">{t('photo.touch')}</span>
-      <button><Icon of={X} />{t('photo.close')}</button>
+      <button><Icon of={X} />{t('close')}</button>
     </form>
     {@render pair()}
   </dialog>

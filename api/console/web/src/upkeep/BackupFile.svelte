@@ -1,7 +1,7 @@
 <!-- One backup, with the places that have it. -->
 <script lang="ts">
   import { save } from '../audit/log/save'
-  import { answer, api, Fault, join, moment, Row, type Schemas, Sending, size, t } from '../office/kit'
+  import { answer, api, Fault, join, moment, Progress, Row, type Schemas, Sending, size, t } from '../office/kit'
 
   let { file, holders }: { file: Schemas['BackupFile']; holders: string } = $props()
   /** The browser holds the whole file before it saves it, so a larger one is left to the command. */
@@ -10,8 +10,8 @@
 
   async function download() {
     const params = { path: { backup: file.name } }
-    // The request gets no signal, since a download may outlast the time that a write is given.
-    const content = await sending.run(file.name, () => answer(api.GET('/v1/backups/{backup}', { params, parseAs: 'blob' })))
+    const content = await sending.run(file.name, (_, __, untimed) =>
+      answer(api.GET('/v1/backups/{backup}', { params, parseAs: 'blob', signal: untimed })))
     if (content) save(content, file.name)
   }
 </script>
@@ -19,10 +19,8 @@
 <Row title={moment(file.taken_at)} note={join(size(file.bytes), holders, file.incomplete && t('backup.incomplete'))}>
   {#if file.bytes > maxBytes}
     <code>vigie backup fetch {file.name}</code>
-  {:else}
-    <button type="button" class="quiet" aria-label="{t('backup.fetch')} · {file.name}" disabled={sending.busy} onclick={download}>
-      {t('backup.fetch')}
-    </button>
+  {:else if sending.busy}<Progress text={t('backup.fetch')} stop={() => sending.cancel()} />
+  {:else}<button type="button" class="quiet" aria-label="{t('backup.fetch')} · {file.name}" onclick={download}>{t('backup.fetch')}</button>
   {/if}
 </Row>
 {#if sending.problem}<li><Fault of={sending.problem} /></li>{/if}

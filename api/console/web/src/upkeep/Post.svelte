@@ -13,7 +13,7 @@
 
   let { machines, tab = '', changed }: { machines: Schemas['EdgePost'][]; tab?: string; changed: () => Promise<void> } = $props()
   const post = $derived(machines.find(({ state }) => state !== 'removed') ?? machines[0])
-  const tabs: [string, string][] = $derived([['', t('page.state')], ['accounts', t('accounts.title')], ['acts', t('page.acts')]])
+  const tabs: [string, string][] = $derived([['', t('tab.overview')], ['accounts', t('accounts.title')], ['acts', t('page.acts')]])
   const describeAge = (at?: string) => (at ? shortenAge(session.now - Date.parse(at)) : '–')
   const toCall = startReading(() => answer(api.GET('/v1/posts-to-call')))
   let phone = $state('')

@@ -104,7 +104,6 @@ export default {
   'returned.resume.help': 'Le destinataire perd les fiches qu’il n’a pas rendues, et celles que les règles actuelles ne lui montrent pas.',
   'returned.record': 'Fiche',
   'returned.from': 'Source',
-  'returned.todo': 'À faire',
   'returned.none': 'Rien à revoir. Après une restauration, les écarts et les fiches rendues paraissent ici.',
   'returned.off': 'Hors de la liste : décidez si elle vaut encore.',
   'returned.missing': 'À ressaisir : {what}.',

@@ -1,7 +1,7 @@
 <script lang="ts">
   import { onDestroy } from 'svelte'
   import {
-    answer, api, clearTyped, Fault, Form, Input, keepTyped, lang, Note, type Schemas, Sending, t, Unreachable,
+    answer, api, clearTyped, Fault, Form, Input, keepTyped, lang, Note, Progress, type Schemas, Sending, t, Unreachable,
   } from '../../office/kit'
   import { save } from '../../audit/log/save'
 
@@ -11,8 +11,7 @@
 
   const formats: Request['format'][] = $derived(filters.review_sheet ? ['xlsx', 'csv'] : ['xlsx', 'csv', 'jsonl', 'ftm'])
   const sending = new Sending()
-  const leaving = new AbortController()
-  onDestroy(() => leaving.abort())
+  onDestroy(() => sending.cancel())
   let format = $state<Request['format']>('xlsx')
   let photos = $state(false)
   let key = $state('')
@@ -30,9 +29,9 @@
    * Returns the whole file, or null if it broke off. A long list outlasts the usual time limit, and each try is announced,
    * so this request has no limit and is not repeated.
    */
-  async function download(body: Request): Promise<Blob | null> {
+  async function download(body: Request, signal: AbortSignal): Promise<Blob | null> {
     try {
-      return await answer(api.POST('/v1/exports', { body, parseAs: 'blob', signal: leaving.signal }))
+      return await answer(api.POST('/v1/exports', { body, parseAs: 'blob', signal }))
     } catch (e) {
       if (e instanceof Unreachable) return null
       throw e
@@ -44,8 +43,8 @@
     const body: Request = { ...filters, format, photos, reason: typed.reason.trim(), ...(key.trim() && { encrypt_to: [key.trim()] }) }
     if (!body.review_sheet && (format === 'xlsx' || format === 'csv')) body.clerk_sheet = lang()
     const name = `vigie-${new Date().toISOString().slice(0, 10)}.${photos ? 'zip' : format}${body.encrypt_to ? '.age' : ''}`
-    const file = await sending.run(body, () => download(body))
-    broken = file === null
+    const file = await sending.run(body, (_, __, untimed) => download(body, untimed))
+    broken = !file && !sending.problem
     if (!file) return
     save(file, (written = name))
     clearTyped(typed)
@@ -66,6 +65,7 @@
     {/if}
     <Input label={t('export.reason')} at="/reason" bind:value={typed.reason} maxlength={300} />
   </Form>
+  {#if sending.busy}<Progress text={t('export.title')} stop={() => sending.cancel()} />{/if}
   {#if written}<Note tone="good" role="status">{t('export.written', { name: written })}</Note>{/if}
-  {#if broken}<Note role="alert">{t('export.broken')}</Note>{/if}
+  {#if broken && !sending.busy}<Note role="alert">{t('export.broken')}</Note>{/if}
 </section>

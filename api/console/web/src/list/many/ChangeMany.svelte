@@ -36,6 +36,7 @@
   }
 
   async function preview(): Promise<void> {
+    if (sending.busy || change?.phase === 'writing') return
     change = null
     sending.problem = act === 'end' && !form.kind ? t('end.lacking') : null
     const listFields = () => (['add', 'remove'] as const).map((key) =>
@@ -43,9 +44,9 @@
     if (sending.problem || !(await typed.read(sending, listFields))) return
     previewed = JSON.stringify(form)
     const which = warrants ? { entries: warrants.map(({ id }) => id), filter: act === 'undo' ? { batch: filter.batch! } : {} } : { filter }
-    const next = new SetChange({ ...which, ...describeAct(), reason: form.reason.trim() })
-    await next.preview(sending)
-    if (next.phase === 'previewed') change = next
+    change = new SetChange({ ...which, ...describeAct(), reason: form.reason.trim() })
+    await change.preview(sending)
+    if (change?.phase === 'previewing') change = null
   }
 </script>
 
@@ -83,4 +84,4 @@
     </Form>
   </section>
 {/if}
-{#if current}<Preview {act} change={current} />{/if}
+{#if current}<Preview {act} change={current} stop={() => (current.phase === 'writing' ? current.sending : sending).cancel()} />{/if}

@@ -1,9 +1,9 @@
 <script lang="ts">
   import { describeCost } from '../../office/cost'
-  import { country, day, Fault, groupRepeats, Note, ruled, type Schemas, t, Table, to, word } from '../../office/kit'
+  import { country, day, Fault, groupRepeats, Note, Progress, ruled, type Schemas, t, Table, to, word } from '../../office/kit'
   import type { Act, SetChange } from './change.svelte'
 
-  let { act, change }: { act: Act; change: SetChange } = $props()
+  let { act, change, stop }: { act: Act; change: SetChange; stop: () => void } = $props()
   const listResults = (outcome: string): Schemas['SetChangeResult'][] => change.results.filter((r) => r.outcome === outcome)
   // Rejected entries come first, since they need attention.
   const rows = $derived([...listResults('rejected'), ...listResults('changed')].filter(({ name }) => name))
@@ -12,12 +12,16 @@
     f.status && (f.status !== other.status || act === 'end' || act === 'relist') ? t(`status.${f.status}`)
     : `${f.releasable_to.map(country).join(', ') || t('many.nobody')}; ${day(f.review_by)}`
   const explain = (r: Schemas['SetChangeResult']): string => (r.errors?.[0] ? ruled(r.errors[0]) : word('fault', r.code ?? '', r.code))
-  const isUndoable = $derived((change.phase === 'writing' || change.phase === 'written') && (act === 'share' || act === 'end'))
+  const isUndoable = $derived((change.phase === 'stopped' || change.phase === 'written') && (act === 'share' || act === 'end'))
   const { stops = [], hidden_stops, incomplete } = $derived(change.cost)
+  const progress = $derived({ done: change.done, total: change.results.length })
 </script>
 
-<section class="panel" aria-label={t('many.preview')}>
-  {#if change.undone}
+<section class="panel" aria-label={t('many.preview')} {@attach (panel) => panel.scrollIntoView({ block: 'nearest' })}>
+  {#if change.phase === 'previewing' || change.phase === 'writing'}
+    <Progress text={t('many.progress', progress)} {...progress} {stop} />
+    {#if change.sending.state === 'waiting'}<Note role="alert">{t('send.waiting')}</Note>{/if}
+  {:else if change.undone}
     <p role="status">{t('many.undone', { undone: change.undone.undone, kept: change.undone.kept })}</p>
   {:else}
     <p role="status" {@attach (line) => line.scrollIntoView({ block: 'center' })}>
@@ -29,7 +33,8 @@
         {#if same[0]?.errors?.[0]?.code === 'after_end'}<a href={to('entries', 'due')}>{t('due.title')}</a>{/if}
       </Note>
     {/each}
-    {#if change.phase === 'previewed'}
+    {#if change.phase === 'stopped'}<Note>{t('many.progress', progress)}. {t('run.partly')}</Note>
+    {:else if change.phase === 'previewed'}
       {#each describeCost({ ...change.cost, stops: [] }) as line, i (i)}<p><bdi>{line}</bdi></p>{/each}
       {#if act !== 'share' && !stops.length && !hidden_stops && !incomplete}<p>{t('stops.nobody')}</p>{/if}
     {/if}
@@ -37,7 +42,7 @@
     <div class="does">
       {#if change.phase !== 'written' && change.counts.changed}
         <button type="button" class="main" disabled={change.sending.busy} onclick={() => change.write()}>
-          {t(`many.write.${act}`, { n: change.counts.changed })}
+          {change.phase === 'stopped' ? t('run.resume') : t(`many.write.${act}`, { n: change.counts.changed })}
         </button>
       {/if}
       {#if isUndoable}

@@ -29,10 +29,13 @@ function addCosts(costs: Schemas['Cost'][]): Schemas['Cost'] {
 export class SetChange {
   readonly batch = `change-${ahead(0)}-${crypto.randomUUID().slice(0, 8)}`
   readonly sending = new Sending()
-  phase = $state<'previewing' | 'previewed' | 'writing' | 'written' | 'undone'>('previewing')
+  phase = $state<'previewing' | 'previewed' | 'writing' | 'stopped' | 'written' | 'undone'>('previewing')
   results = $state.raw<Result[]>([])
+  /** How many entries the present phase has been through. */
+  done = $state(0)
   cost = $state.raw<Schemas['Cost']>({})
   undone = $state.raw<Schemas['UndoReport'] | null>(null)
+  private readonly written: Record<string, Result> = {}
 
   constructor(readonly request: Schemas['SetChange']) {}
 
@@ -49,26 +52,27 @@ export class SetChange {
       const page = await this.send(sending, { ...this.request, names, ...(after && { after }) }, true)
       if (!page) return
       pages.push(page)
+      this.done += page.results.length
       names -= page.results.filter(({ name }) => name).length
       after = page.next
     }
     this.results = pages.flatMap((page) => page.results)
     this.cost = addCosts(pages.flatMap((page) => page.cost ?? []))
     this.phase = 'previewed'
+    this.done = 0
   }
 
-  /** After a refusal the phase stays, and the same call starts again. */
+  /** After a stop or a refusal, the same call goes on. */
   async write(): Promise<void> {
     this.phase = 'writing'
     const { batch } = this.request.filter
-    const written: Record<string, Result> = {}
-    for (let at = 0; at < this.results.length; at += pageSize) {
-      const entries = this.results.slice(at, at + pageSize).map(({ entry_id }) => entry_id)
+    for (; this.done < this.results.length; this.done += pageSize) {
+      const entries = this.results.slice(this.done, this.done + pageSize).map(({ entry_id }) => entry_id)
       const page = await this.send(this.sending, { ...this.request, filter: batch ? { batch } : {}, entries }, false)
-      if (!page) return
-      for (const result of page.results) written[result.entry_id] = result
+      if (!page) return void (this.phase = 'stopped')
+      for (const result of page.results) this.written[result.entry_id] = result
     }
-    this.results = this.results.map((r) => ({ ...r, ...(written[r.entry_id] ?? { outcome: 'unchanged' }) }))
+    this.results = this.results.map((r) => ({ ...r, ...(this.written[r.entry_id] ?? { outcome: 'unchanged' }) }))
     this.phase = 'written'
     if (this.request.act) place.selected = [] // The ticked rows show the status before.
   }

@@ -95,6 +95,7 @@ export default {
   'many.assessment.hint': 'Required for a later date. This text is kept with every entry.',
   'many.preview': 'Preview the change',
   'many.counts': 'To change: {changed}. Unchanged: {unchanged}. Rejected: {rejected}.',
+  'many.progress': '{total, plural, =0 {Entries checked: {done, number}} other {Entries done: {done, number} of #}}',
   'many.done': 'Changed: {changed}. Unchanged: {unchanged}. Rejected: {rejected}.',
   'many.first': 'The first {n} entries',
   'many.nobody': 'no country',

@@ -103,6 +103,7 @@ export default {
   'many.assessment.hint': 'Exigé pour une date plus tardive. Ce texte reste dans chaque fiche.',
   'many.preview': 'Voir ce qui changerait',
   'many.counts': 'À modifier : {changed}. Déjà ainsi : {unchanged}. Refusées : {rejected}.',
+  'many.progress': '{total, plural, =0 {Fiches vérifiées : {done, number}} other {Fiches traitées : {done, number} sur #}}',
   'many.done': 'Modifiées : {changed}. Déjà ainsi : {unchanged}. Refusées : {rejected}.',
   'many.first': 'Les {n} premières fiches',
   'many.nobody': 'aucun pays',

@@ -99,6 +99,7 @@ export default {
   'many.assessment.hint': 'Exigido para uma data posterior. Este texto fica em cada ficha.',
   'many.preview': 'Ver o que mudaria',
   'many.counts': 'A alterar: {changed}. Já assim: {unchanged}. Recusadas: {rejected}.',
+  'many.progress': '{total, plural, =0 {Fichas verificadas: {done, number}} other {Fichas tratadas: {done, number} de #}}',
   'many.done': 'Alteradas: {changed}. Já assim: {unchanged}. Recusadas: {rejected}.',
   'many.first': 'As primeiras {n} fichas',
   'many.nobody': 'nenhum país',

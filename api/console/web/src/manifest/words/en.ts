@@ -14,7 +14,6 @@ export default {
   'manifest.large': 'The file is larger than 8 MiB. Split it and screen each part.',
   'manifest.unread': 'The file is empty or can’t be opened. Choose it again.',
   'manifest.progress': '{done, number} of {all, number} travellers',
-  'manifest.stop': 'Stop',
   'manifest.travellers': '{n, plural, one {# traveller} other {# travellers}}',
   'manifest.missing': 'The screening stopped. Travellers without a result, at the end of the list: {n, number}. Screen the file again.',
   'manifest.summary.ordered': '{n, plural, one {# order to follow} other {# orders to follow}}',

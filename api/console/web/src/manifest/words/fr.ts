@@ -15,7 +15,6 @@ export default {
   'manifest.large': 'Le fichier dépasse 8 Mio. Découpez-le et contrôlez chaque partie.',
   'manifest.unread': 'Le fichier est vide ou ne s’ouvre pas. Choisissez-le de nouveau.',
   'manifest.progress': '{done, number} voyageurs sur {all, number}',
-  'manifest.stop': 'Arrêter',
   'manifest.travellers': '{n, plural, one {# voyageur} other {# voyageurs}}',
   'manifest.missing': 'Contrôle interrompu. Voyageurs sans résultat, en fin de liste : {n, number}. Contrôlez de nouveau le fichier.',
   'manifest.summary.ordered': '{n, plural, one {# ordre à suivre} other {# ordres à suivre}}',

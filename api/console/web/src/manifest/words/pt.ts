@@ -14,7 +14,6 @@ export default {
   'manifest.large': 'O ficheiro excede 8 MiB. Divida-o e controle cada parte.',
   'manifest.unread': 'O ficheiro está vazio ou não abre. Escolha-o de novo.',
   'manifest.progress': '{done, number} de {all, number} viajantes',
-  'manifest.stop': 'Parar',
   'manifest.travellers': '{n, plural, one {# viajante} other {# viajantes}}',
   'manifest.missing': 'O controlo foi interrompido. Viajantes sem resultado, no fim da lista: {n, number}. Controle de novo o ficheiro.',
   'manifest.summary.ordered': '{n, plural, one {# ordem a cumprir} other {# ordens a cumprir}}',

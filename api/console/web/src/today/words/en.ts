@@ -18,7 +18,6 @@ export default {
   'today.referrals': 'Referrals',
   'today.hits': 'Hits',
   'today.unknown': 'unknown',
-  'today.post': 'Post',
   'today.posts.none': 'No post has been used yet.',
   'today.hour': 'Hour',
   'today.hours': 'Hour by hour: {post}',

@@ -19,7 +19,6 @@ export default {
   'today.referrals': 'En 2e ligne',
   'today.hits': 'Confirmés',
   'today.unknown': 'inconnu',
-  'today.post': 'Poste',
   'today.posts.none': 'Aucun poste n’a encore servi.',
   'today.hour': 'Heure',
   'today.hours': 'Heure par heure : {post}',

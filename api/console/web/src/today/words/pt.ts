@@ -18,7 +18,6 @@ export default {
   'today.referrals': 'Encaminhadas',
   'today.hits': 'Confirmados',
   'today.unknown': 'desconhecido',
-  'today.post': 'Posto',
   'today.posts.none': 'Nenhum posto foi ainda usado.',
   'today.hour': 'Hora',
   'today.hours': 'Hora a hora: {post}',

@@ -222,7 +222,6 @@ export default {
   'stored.repair': '{n, plural, one {Turn the photo upright} other {Turn the # photos upright}}',
   'stored.repair.help': 'Each photo is turned and its template made again. The entry’s history records it.',
   'stored.alone': 'Templates that only the first encoder compares here: {n, number}. Those persons are missed more often.',
-  'page.state': 'Overview',
   'page.acts': 'Rare actions',
   'page.gets': 'What it gets',
   'page.gives': 'What it sends',

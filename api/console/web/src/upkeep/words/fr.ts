@@ -232,7 +232,6 @@ export default {
   'stored.repair': '{n, plural, one {Remettre la photo à l’endroit} other {Remettre les # photos à l’endroit}}',
   'stored.repair.help': 'Chaque photo est retournée et son gabarit refait. L’historique de la fiche le note.',
   'stored.alone': 'Gabarits que seul le premier encodeur compare ici : {n, number}. Ces personnes sont plus souvent manquées.',
-  'page.state': 'Aperçu',
   'page.acts': 'Actions rares',
   'page.gets': 'Ce qu’il reçoit',
   'page.gives': 'Ce qu’il envoie',

@@ -229,7 +229,6 @@ export default {
   'stored.repair': '{n, plural, one {Endireitar a foto} other {Endireitar as # fotos}}',
   'stored.repair.help': 'Cada foto é rodada e o seu modelo refeito. O histórico da ficha guarda-o.',
   'stored.alone': 'Modelos que só o primeiro codificador compara aqui: {n, number}. Essas pessoas escapam mais vezes.',
-  'page.state': 'Resumo',
   'page.acts': 'Ações raras',
   'page.gets': 'O que recebe',
   'page.gives': 'O que envia',
