@@ -75,6 +75,5 @@ func readByFileKey[T any](v *View, b bucket, fileKey []byte) (*T, error) {
 	if records == nil || records.Get(fileKey) == nil {
 		return nil, nil
 	}
-	record, err := openAs[T](v, b, fileKey, records.Get(fileKey))
-	return &record, err
+	return openAs[*T](v, b, fileKey, records.Get(fileKey))
 }

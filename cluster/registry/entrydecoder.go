@@ -135,6 +135,8 @@ func (d *entryDecoder) readUsualField(e *watchlist.Entry, key uint64) bool {
 		d.readStruct(&e.Creation.Op, &e.Creation.By, &e.Creation.Reason, (*string)(&e.Creation.Batch))
 	case 30:
 		d.readStruct(&e.Parents.Father, &e.Parents.Mother)
+	case 34:
+		d.readStruct(&e.Source.Format, &e.Source.List, &e.Source.ID)
 	case 39:
 		d.readStruct(&e.Corrected.From, &e.Corrected.Revision, &e.Corrected.Spared)
 	default:

@@ -150,11 +150,7 @@ func (v *View) Each() iter.Seq2[*watchlist.Entry, error] {
 
 // Entry gives one entry, or watchlist.ErrNotFound.
 func (v *View) Entry(id watchlist.EntryID) (*watchlist.Entry, error) {
-	e, err := getAs[watchlist.Entry](v, bucketEntries, []byte(id))
-	if err != nil {
-		return nil, err
-	}
-	return &e, nil
+	return getAs[*watchlist.Entry](v, bucketEntries, []byte(id))
 }
 
 // User gives one account, or watchlist.ErrNotFound.

@@ -172,6 +172,10 @@ func getOr[T any](v *View, b bucket, key []byte, fallback T) (T, error) {
 }
 
 func decodeAs[T any](b bucket, r Record) (T, error) {
+	if _, isEntry := any((*T)(nil)).(**watchlist.Entry); isEntry {
+		e, err := decodeEntry(r, (*entryDecoder).readUsualField)
+		return any(e).(T), err
+	}
 	var out T
 	if err := command.Unmarshal(r.Value, &out); err != nil {
 		return out, corrupt(b, err)
