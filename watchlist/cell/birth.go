@@ -70,7 +70,7 @@ func (r Dates) ReadBirths(text string) (births []watchlist.Birth, doubt, err *Er
 		return nil, nil, nil
 	}
 	text, place := cutPlace(docnum.Digits(text))
-	for _, part := range dateSeparator.Split(slashedDates.ReplaceAllString(text, "$1;$2"), maxAlternatives) {
+	for _, part := range splitDates(text) {
 		b, err := r.readBirth(strings.TrimSpace(part))
 		if err != nil {
 			return nil, nil, err

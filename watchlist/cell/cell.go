@@ -21,8 +21,9 @@ func (e *Error) Error() string { return e.Detail }
 
 // Fold returns a text in small letters without accents, with single spaces.
 func Fold(text string) string {
-	if !strings.ContainsFunc(text, func(r rune) bool { return r <= ' ' || r > '~' }) {
-		return strings.ToLower(text)
+	isPlain := !strings.ContainsFunc(text, func(r rune) bool { return r < ' ' || r > '~' })
+	if isPlain && !strings.Contains(text, "  ") {
+		return strings.ToLower(strings.Trim(text, " "))
 	}
 	text = strings.Map(func(r rune) rune {
 		if r > unicode.MaxASCII && unicode.In(r, unicode.Mn, unicode.Cf) {
@@ -39,7 +40,12 @@ func Words(text string) []string {
 }
 
 // key returns the form in which a text is looked up in a word list.
-func key(text string) string { return strings.Join(Words(text), " ") }
+func key(text string) string {
+	if folded := Fold(text); !strings.ContainsFunc(folded, func(r rune) bool { return r < 'a' || r > 'z' }) {
+		return folded // Most cells are one word.
+	}
+	return strings.Join(Words(text), " ")
+}
 
 // makeSet returns the keys of phrases that are separated by commas.
 func makeSet(phrases string) map[string]bool {
@@ -76,7 +82,7 @@ func Empty(text string) bool {
 	case "", "-0-", `\N`, `\\N`: // Without their punctuation, these marks of OFAC and MySQL would be values.
 		return true
 	}
-	return len(text) < 24 && !strings.Contains(text, "##") && placeholders[key(text)]
+	return len(text) < 24 && !strings.ContainsAny(text, "0123456789") && !strings.Contains(text, "##") && placeholders[key(text)]
 }
 
 // EmptyName is Empty for a surname or given name, where "Nada" and "SEM" are names.

@@ -108,6 +108,9 @@ func (r Dates) Read(text string) (watchlist.PartialDate, *Error) {
 
 // findReadings returns the date that a text means in each order in which it is one. There is at least one, or an error.
 func (r Dates) findReadings(text string) (map[Order]watchlist.PartialDate, *Error) {
+	if isUsualDate(text) {
+		return r.readParts(strings.Split(text, "/"))
+	}
 	text = clockTime.ReplaceAllString(Fold(docnum.Digits(text)), "")
 	if m := yearNumber.FindStringSubmatch(text); m != nil {
 		return inEveryOrder(r.makeDate(m[1]+m[2], "", ""))
@@ -116,13 +119,36 @@ func (r Dates) findReadings(text string) (map[Order]watchlist.PartialDate, *Erro
 		return inEveryOrder(FromDayNumber(atoi(m[1] + m[2])))
 	}
 	parts, month, ok := splitDate(text)
-	joined := len(parts) == 1
 	switch {
 	case !ok:
 		return nil, ErrDateForm
 	case month != "":
 		return r.readWithMonthName(parts, month)
-	case joined:
+	}
+	return r.readParts(parts)
+}
+
+// isUsualDate reports whether a text has the form 17/03/1984. Most dates have, and need no patterns.
+func isUsualDate(text string) bool {
+	return len(text) == len("02/01/2006") && text[2] == '/' && text[5] == '/' && isDigits(text[:2]+text[3:5]+text[6:])
+}
+
+func isDigits(text string) bool {
+	return !strings.ContainsFunc(text, func(r rune) bool { return r < '0' || r > '9' })
+}
+
+// splitDates returns the alternatives in a cell.
+func splitDates(text string) []string {
+	if isUsualDate(text) || isDigits(text) {
+		return []string{text}
+	}
+	return dateSeparator.Split(slashedDates.ReplaceAllString(text, "$1;$2"), maxAlternatives)
+}
+
+// readParts returns the readings of the numbers of a date.
+func (r Dates) readParts(parts []string) (map[Order]watchlist.PartialDate, *Error) {
+	joined := len(parts) == 1
+	if joined {
 		parts = splitDigits(parts[0])
 	}
 	switch {

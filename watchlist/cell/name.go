@@ -58,6 +58,9 @@ type otherName struct {
 func splitName(text string) (main string, others []otherName) {
 	text = strings.ReplaceAll(strings.ReplaceAll(text, "dit(e)", "dit"), "DIT(E)", "DIT")
 	text = joinFiliation(text)
+	if !strings.ContainsAny(text, `(["«“`) {
+		return splitAtMarkers(text)
+	}
 	for _, m := range aside.FindAllStringSubmatch(text, -1) {
 		first, marked := splitAtMarkers(strings.Join(m[1:], ""))
 		if !Empty(first) && !remarks[key(first)] && !strings.ContainsFunc(first, unicode.IsDigit) {

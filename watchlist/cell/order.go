@@ -16,7 +16,7 @@ func (e *OrderEvidence) Add(text string, today time.Time) {
 		return
 	}
 	text, _ = cutPlace(text)
-	for _, part := range dateSeparator.Split(text, maxAlternatives) {
+	for _, part := range splitDates(text) {
 		readings, err := Dates{Today: today}.findReadings(part)
 		if _, same := readings[UnknownOrder]; err != nil || same {
 			continue

@@ -21,7 +21,10 @@ var (
 	errDitto = &cell.Error{Code: "ditto_unresolved", Detail: "a ditto mark has no value above it: write the value"}
 )
 
-func isDitto(text string) bool { return len(text) < 16 && dittoMark.MatchString(text) }
+func isDitto(text string) bool {
+	// Most cells fail before the pattern, since no mark has a digit or these letters.
+	return len(text) < 16 && !strings.ContainsAny(text, "0123456789cfghjklnpqruwyCFGHJKLNPQRUWY") && dittoMark.MatchString(text)
+}
 
 // fillDittos replaces each ditto mark by the value of the person above.
 func (r *record) fillDittos(above *record) {

@@ -72,7 +72,9 @@ var failed = lazyregexp.New(`^(#[\p{Lu}/0]+[!?]|#N/[AD]|##+|Err:[0-9]{3})$`)
 
 // Failed reports whether a cell holds no value but what a spreadsheet shows for one that it
 // does not have or has no room for: #N/A, #REF!, #NOM?, ####.
-func Failed(cell string) bool { return failed.MatchString(cell) }
+func Failed(cell string) bool {
+	return strings.ContainsAny(cell, "#:") && failed.MatchString(cell)
+}
 
 // IsNotAvailable reports whether a cell holds #N/A, the one such value that hides nothing: a look-up found no entry.
 func IsNotAvailable(cell string) bool { return cell == "#N/A" || cell == "#N/D" }
