@@ -3,6 +3,7 @@ package matcher
 import (
 	"math/rand/v2"
 	"slices"
+	"strings"
 	"testing"
 
 	"vigie/watchlist"
@@ -152,5 +153,35 @@ func TestAStoredPlaceholderIsAnUnknownBirth(t *testing.T) {
 	}
 	if got, want := answer("1900-01-01"), answer(""); got != want || got == answer("1961-07-23") {
 		t.Errorf("with the placeholder: %s; without a birth: %s", got, want)
+	}
+}
+
+func TestForecastSparesOnlyTrialsThatWouldPass(t *testing.T) {
+	d := newDesk(t)
+	r := rand.New(rand.NewPCG(3, 3))
+	d.fill(r, 300)
+	f := d.matcher.newForecaster(d.matcher.c.Biographics.Makeup())
+	words := strings.Fields("Mamadou Ndiaye Ba Sy El Hadji Cheikh Serigne Ould mint ben al de la M. A X XX ? 12 dit alias Inconnu FNU " +
+		"Mme épouse née Abdou Rahmane N'Diaye Diop-Fall (Modou) Jr , / محمد ولد ߡߊߡߊߘߎ 王 Иванов")
+	spared := 0
+	for range 4000 {
+		var name []string
+		for range 1 + r.IntN(4) {
+			name = append(name, words[r.IntN(len(words))])
+		}
+		born := watchlist.PartialDate{Year: 1985, Month: 1 + r.IntN(2), Day: r.IntN(3)}
+		e := &watchlist.Entry{
+			ID: "SEN-new", Status: watchlist.StatusActive, Action: watchlist.ActionArrest, Births: []watchlist.Birth{{From: born}},
+			Names: []watchlist.Name{{Kind: watchlist.NamePrimary, Full: strings.Join(name, " "), Surname: strings.Join(name[r.IntN(2):], " ")}},
+		}
+		if !hasNameAndDate(e) {
+			continue
+		}
+		if spared++; f.newTrial(e).condition(e, f.budgets) != watchlist.AlertsAlways {
+			t.Errorf("%+v is spared a trial that it would fail", e.Names)
+		}
+	}
+	if spared < 1000 {
+		t.Errorf("only %d entries are spared their trial", spared)
 	}
 }

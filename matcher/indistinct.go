@@ -21,7 +21,7 @@ func (m *Matcher) ForecastAlerts() func(e *watchlist.Entry) watchlist.AlertForec
 // ToAdd names what would make an entry alert whose person could pass with a new passport and no question.
 // It returns nil for any other entry.
 func (m *Matcher) ToAdd(e *watchlist.Entry) []watchlist.Settle {
-	if m.c.Biographics == nil {
+	if m.c.Biographics == nil || hasNameAndDate(e) {
 		return nil
 	}
 	// An empty entry's profile gives the length of the list, and no name has to be read for it.
@@ -74,6 +74,10 @@ func (f *forecaster) forecast(e *watchlist.Entry) (out watchlist.AlertForecast) 
 		out.FloorOverBudget = min(1, local.floor)
 	}
 	out.ByFace = f.m.forecastFaces(e)
+	if hasNameAndDate(e) {
+		out.When = watchlist.AlertsAlways
+		return out
+	}
 	t := f.newTrial(e)
 	plain := *e
 	plain.AlertOverride = nil
@@ -93,6 +97,15 @@ func (f *forecaster) forecast(e *watchlist.Entry) (out watchlist.AlertForecast) 
 		out.ReliesOnWord = t.condition(bare, f.budgets).Indistinct() && !t.reachesSecondLine(bare, f.budgets)
 	}
 	return out
+}
+
+// hasNameAndDate reports whether an entry's own person meets the floor on any list, which spares most entries their trial.
+func hasNameAndDate(e *watchlist.Entry) bool {
+	own := findOwnName(e)
+	if bestPrecision(e) != fullDate || len(own) == 0 || own[0].Truncated {
+		return false
+	}
+	return slices.ContainsFunc(names.Split(own[0]), func(word names.Raw) bool { return len(word.Text) > 1 })
 }
 
 // forecastFaces says whether a search by face compares an entry, and with how good a photo.
@@ -267,10 +280,10 @@ func (m *Matcher) namesakeShare(e *watchlist.Entry) float64 {
 }
 
 // recentMakeup gives the make-up that the last threshold was derived from, unless the list's length
-// has changed by more than a twentieth since. A flag is advice, and deriving a threshold anew for
+// has changed by more than an eighth since. A flag is advice, and deriving a threshold anew for
 // each entry that is written would slow the writes down.
 func (m *Matcher) recentMakeup(entries int) *watchlist.ListMakeup {
-	if last := m.thresholds.lastMakeup(); last != nil && 20*max(entries-last.Entries, last.Entries-entries) < entries {
+	if last := m.thresholds.lastMakeup(); last != nil && 8*max(entries-last.Entries, last.Entries-entries) < entries {
 		return last
 	}
 	return m.c.Biographics.Makeup()
