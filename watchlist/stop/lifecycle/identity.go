@@ -76,7 +76,9 @@ func spanBirth(b watchlist.Birth) (first, last int) {
 }
 
 // keepsWords reports whether a text has every word of an earlier one, whatever their order, case and accents.
-func keepsWords(now, was string) bool { return keepsAll(splitWords(now), splitWords(was), isEqual) }
+func keepsWords(now, was string) bool {
+	return now == was || keepsAll(splitWords(now), splitWords(was), isEqual)
+}
 
 func splitWords(text string) []string {
 	plain := frozen.Fold(text)
