@@ -72,6 +72,9 @@ func (a Answers) ReviewSearchRules(
 
 // ChangeEntries adds the cost to the answer.
 func (a Answers) ChangeEntries(ctx context.Context, req gen.ChangeEntriesRequestObject) (gen.ChangeEntriesResponseObject, error) {
+	if takesNothingAway(req.Body) {
+		return a.StrictServerInterface.ChangeEntries(ctx, req)
+	}
 	write := req
 	write.Params.DryRun = false // A dry run has the cost of the write.
 	count := a.Estimator.draft(bind(a.StrictServerInterface.ChangeEntries, write))

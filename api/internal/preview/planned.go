@@ -113,6 +113,12 @@ func (e *Estimator) planUserChange(in client.PlannedUserChange) plan {
 	return e.draft(bind(e.Operations.UpdateUser, gen.UpdateUserRequestObject{User: in.Id, Body: &patch}))
 }
 
+// takesNothingAway reports whether a change of many entries only adds countries or moves the review. It has no cost, and the draft of
+// its first page shows whether it is refused.
+func takesNothingAway(in *client.SetChange) bool {
+	return in.Act == "" && !in.ClearReleasableTo && len(in.RemoveReleasableTo) == 0
+}
+
 // planSetChange goes through all pages of a change of many entries. No page depends on another, so each has a draft of its own.
 func (e *Estimator) planSetChange(in *client.SetChange) plan {
 	return func(ctx context.Context, t *tally) error {
@@ -128,7 +134,7 @@ func (e *Estimator) planSetChange(in *client.SetChange) plan {
 			return err
 		}
 		for {
-			if err := e.draft(changePage)(ctx, t); err != nil || page.After == "" {
+			if err := e.draft(changePage)(ctx, t); err != nil || page.After == "" || takesNothingAway(in) {
 				return err
 			}
 		}
