@@ -3510,7 +3510,8 @@ paths:
       tags: [entries]
       summary: Count the active entries by when they raise a lead
       description: |
-        Reads every entry to make a new count. For a quick answer, `alerts` in `GET /v1/cluster` has the last count. To
+        Makes a new count. It judges every new or changed entry, and of the others 2,000 or, if that is more, a hundred for each change.
+        The rest keep their last result, unless those have moved. `alerts` in `GET /v1/cluster` has the last count. To
         see what a change does to the entries that were listed before it, count first, and count again with
         `unchanged_since` set to the first answer's `last_change`.
       x-permission: entries.read
@@ -12847,6 +12848,7 @@ components:
         name: {type: string, description: 'The name in the entry, unless that has ended.'}
         keeps_list: {type: boolean, description: 'The entry stays in another list, so send the line without a `source`.'}
         merged_rows: {type: integer, description: 'On one line of a merged entry whose rows are all in the file, their number.'}
+        digest: {type: string, description: 'Of an entry that is still as imported, so that a row which repeats it need not be sent.'}
         relation:
           description: |
             `edition` where the line may update the entry, else `listed`, `withdrawn` or `merged`. A line of another case makes a new

@@ -170,9 +170,10 @@ func TestForecastSparesOnlyTrialsThatWouldPass(t *testing.T) {
 			name = append(name, words[r.IntN(len(words))])
 		}
 		born := watchlist.PartialDate{Year: 1985, Month: 1 + r.IntN(2), Day: r.IntN(3)}
+		full, surname := strings.Join(name, " "), strings.Join(name[r.IntN(2):], " ")
 		e := &watchlist.Entry{
 			ID: "SEN-new", Status: watchlist.StatusActive, Action: watchlist.ActionArrest, Births: []watchlist.Birth{{From: born}},
-			Names: []watchlist.Name{{Kind: watchlist.NamePrimary, Full: strings.Join(name, " "), Surname: strings.Join(name[r.IntN(2):], " ")}},
+			Names: []watchlist.Name{{Kind: watchlist.NamePrimary, Full: full, Surname: surname}},
 		}
 		if !hasNameAndDate(e) {
 			continue

@@ -76,7 +76,7 @@ func (n *Node) openReports(context.Context) error {
 	}
 	n.Deadlines = list.NewDeadlineCounter(&n.Listing, c.Origin().Country, n.nowMillis, n.Log)
 	n.Deadlines.RegisterMetrics(n.Metrics)
-	n.AlertCounts = search.NewAlertCounter(c, n.Galleries.First)
+	n.AlertCounts = search.NewAlertCounter(c, &n.Listing, n.Galleries.First)
 	n.AlertCounts.RegisterMetrics(n.Metrics)
 	n.Calendar = upkeep.Calendar{
 		Cluster: c, Rotation: n.Rotation, Upstream: n.Upstream,

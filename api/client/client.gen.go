@@ -6982,7 +6982,9 @@ type ListLine struct {
 
 // ListMatch defines model for ListMatch.
 type ListMatch struct {
-	Entry EntryId `json:"entry"`
+	// Digest Of an entry that is still as imported, so that a row which repeats it need not be sent.
+	Digest string  `json:"digest,omitempty,omitzero"`
+	Entry  EntryId `json:"entry"`
 
 	// KeepsList The entry stays in another list, so send the line without a `source`.
 	KeepsList bool `json:"keeps_list,omitempty,omitzero"`
@@ -13119,7 +13121,8 @@ type ClientInterface interface {
 
 	// CountAlerts Count the active entries by when they raise a lead
 	//
-	// Reads every entry to make a new count. For a quick answer, `alerts` in `GET /v1/cluster` has the last count. To
+	// Makes a new count. It judges every new or changed entry, and of the others 2,000 or, if that is more, a hundred for each change.
+	// The rest keep their last result, unless those have moved. `alerts` in `GET /v1/cluster` has the last count. To
 	// see what a change does to the entries that were listed before it, count first, and count again with
 	// `unchanged_since` set to the first answer's `last_change`.
 	//
@@ -16978,7 +16981,8 @@ func (c *Raw) TestAlarm(ctx context.Context, reqEditors ...RequestEditorFn) (*ht
 
 // CountAlerts Count the active entries by when they raise a lead
 //
-// Reads every entry to make a new count. For a quick answer, `alerts` in `GET /v1/cluster` has the last count. To
+// Makes a new count. It judges every new or changed entry, and of the others 2,000 or, if that is more, a hundred for each change.
+// The rest keep their last result, unless those have moved. `alerts` in `GET /v1/cluster` has the last count. To
 // see what a change does to the entries that were listed before it, count first, and count again with
 // `unchanged_since` set to the first answer's `last_change`.
 //

@@ -9,6 +9,7 @@ import (
 	"unique"
 
 	"vigie/watchlist"
+	"vigie/watchlist/list/edition"
 )
 
 // Kind is what decides who may see an entry. Many entries share one.
@@ -31,23 +32,35 @@ func (k Kind) MakeSample() *watchlist.Entry {
 	return e
 }
 
-// Row stands for one version of an entry, and never changes.
+// Row stands for one version of an entry. Only its Forecast changes.
 type Row struct {
-	ID, Person                     watchlist.EntryID
-	Kind                           unique.Handle[Kind]
-	ReviewBy, ExpiresAt, UpdatedAt int64
-	Extensions                     int
+	ID, Person                                watchlist.EntryID
+	Kind                                      unique.Handle[Kind]
+	Making                                    unique.Handle[edition.Making]
+	ReviewBy, ExpiresAt, CreatedAt, UpdatedAt int64
+	Extensions                                int
+	LegalBasis, CaseReference                 string
+	// Keys are those by which the row of a file may find the entry; see edition.HashKeys.
+	Keys []uint32
+	// Forecast belongs to the one who counts the entries.
+	Forecast Forecast
 	// withdrawnAs is joinNameAndCase of a withdrawn entry, and "" for any other.
 	withdrawnAs string
-	// fullName, surname and caseReference are as in the entry until folding has made sort keys of the first and the last.
-	fullName, surname, caseReference string
-	folding                          sync.Once
+	// fullName and surname are as in the entry until folding has made a sort key of the first, and has set caseKey.
+	fullName, surname, caseKey string
+	folding                    sync.Once
+}
+
+// Forecast is what a count has found out about an entry. It is zero until then.
+type Forecast struct {
+	When                             watchlist.AlertCondition
+	IsKnown, IsDisplaced, IsDiscreet bool
 }
 
 // foldKeys waits for the first sorting, which most nodes never see.
 func (r *Row) foldKeys() {
 	r.fullName = foldSurnameFirst(watchlist.Name{Full: r.fullName, Surname: r.surname})
-	r.caseReference = foldNumbered(r.caseReference)
+	r.caseKey = foldNumbered(r.CaseReference)
 }
 
 // Name returns the name, folded for sorting.
@@ -59,7 +72,7 @@ func (r *Row) Name() string {
 // Case returns the case reference, folded for sorting.
 func (r *Row) Case() string {
 	r.folding.Do(r.foldKeys)
-	return r.caseReference
+	return r.caseKey
 }
 
 // NewRow returns the row of an entry.
@@ -70,7 +83,8 @@ func NewRow(e *watchlist.Entry) *Row {
 	}
 	r := &Row{
 		ID: e.ID, Person: e.Person, Kind: unique.Make(Kind{e.Origin, e.Status, e.Category, caveats.String(), len(e.Objects) > 0}),
-		caseReference: e.CaseReference, ReviewBy: e.ReviewBy, ExpiresAt: e.ExpiresAt, UpdatedAt: e.UpdatedAt, Extensions: len(e.Extensions),
+		Making: unique.Make(edition.DescribeMaking(e)), Keys: edition.HashKeys(e), LegalBasis: e.LegalBasis, CaseReference: e.CaseReference,
+		ReviewBy: e.ReviewBy, ExpiresAt: e.ExpiresAt, CreatedAt: e.CreatedAt, UpdatedAt: e.UpdatedAt, Extensions: len(e.Extensions),
 	}
 	if len(e.Names) > 0 {
 		r.fullName, r.surname = e.Names[0].Full, e.Names[0].Surname
@@ -196,4 +210,13 @@ func GroupByPerson(rows []*Row, countsLink func(*Row) bool) [][]*Row {
 		persons = append(persons, rows[i:i+1:i+1])
 	}
 	return persons
+}
+
+// ListIDs returns the ids of some rows.
+func ListIDs(rows []*Row) []watchlist.EntryID {
+	ids := make([]watchlist.EntryID, len(rows))
+	for i, r := range rows {
+		ids[i] = r.ID
+	}
+	return ids
 }

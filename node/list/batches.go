@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"vigie/cluster/registry"
+	"vigie/index/listing"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 	"vigie/watchlist/list/edition"
@@ -53,8 +54,9 @@ func (s *Imports) HasSettingsOf(batch watchlist.BatchID) (bool, error) {
 // newer entry stands, even an acquittal, so an undo leaves the older one withdrawn.
 func (s *Imports) ListSuperseded(ctx context.Context, batch watchlist.BatchID) ([]watchlist.EntryID, error) {
 	var withdrawn, newer []*watchlist.Entry
-	isWithdrawn := func(e *watchlist.Entry) bool { return e.Status == watchlist.StatusWithdrawn }
-	for e, err := range s.Registry.EachEntry(ctx, isWithdrawn) {
+	rows := s.Listing.ListRows(listing.ByID)
+	isNotWithdrawn := func(r *listing.Row) bool { return r.Kind.Value().Status != watchlist.StatusWithdrawn }
+	for e, err := range s.EachEntry(ctx, slices.DeleteFunc(slices.Clone(rows), isNotWithdrawn)) {
 		if err != nil {
 			return nil, err
 		}
@@ -70,10 +72,8 @@ func (s *Imports) ListSuperseded(ctx context.Context, batch watchlist.BatchID) (
 		return nil, nil
 	}
 	first := slices.MinFunc(withdrawn, func(a, b *watchlist.Entry) int { return cmp.Compare(a.UpdatedAt, b.UpdatedAt) })
-	isNewer := func(e *watchlist.Entry) bool {
-		return e.CreatedAt > first.UpdatedAt && SameOwner(s.Cluster, e.Origin, first.Origin)
-	}
-	for e, err := range s.Registry.EachEntry(ctx, isNewer) {
+	isOlder := func(r *listing.Row) bool { return r.CreatedAt <= first.UpdatedAt }
+	for e, err := range s.EachEntry(ctx, slices.DeleteFunc(s.ListOwnRows(first.Origin), isOlder)) {
 		if err != nil {
 			return nil, err
 		}

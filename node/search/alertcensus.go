@@ -1,6 +1,7 @@
 package search
 
 import (
+	"vigie/index/listing"
 	"vigie/watchlist"
 )
 
@@ -30,8 +31,8 @@ type AlertTally struct {
 }
 
 // Add counts one entry.
-func (t *AlertTally) Add(e *watchlist.Entry, f watchlist.AlertForecast) {
-	switch f.When {
+func (t *AlertTally) Add(r *listing.Row) {
+	switch r.Forecast.When {
 	case watchlist.AlertsAlways:
 		t.Always++
 	case watchlist.AlertsAfterQuestion:
@@ -41,8 +42,8 @@ func (t *AlertTally) Add(e *watchlist.Entry, f watchlist.AlertForecast) {
 	case watchlist.AlertsNever:
 		t.Never++
 	}
-	if f.Displaced {
+	if r.Forecast.IsDisplaced {
 		t.Displaced++
 	}
-	t.LastChange = max(t.LastChange, e.UpdatedAt)
+	t.LastChange = max(t.LastChange, r.UpdatedAt)
 }

@@ -12,6 +12,7 @@ import (
 
 	"vigie/cluster"
 	"vigie/cluster/replica/snapshot"
+	"vigie/index/listing"
 	"vigie/internal/metrics"
 	"vigie/watchlist"
 )
@@ -19,25 +20,19 @@ import (
 const (
 	// shortList is the most entries that are counted while the caller waits.
 	shortList = 2000
-	// countPage is how many entries a count reads at a time. A count that held one transaction to its end could block writes.
-	countPage = 256
 	// alertRecountInterval is the age at which a count is refreshed even if the list has not changed.
 	alertRecountInterval = time.Minute
 	// After a count, the next one waits alertRestFactor times as long as it took, so a long list is counted less often.
 	alertRestFactor = 20
 )
 
-// countedList is the part of the registry that an AlertCounter reads.
-type countedList interface {
-	Count() int
-	Entries(after watchlist.EntryID, limit int, keep func(*watchlist.Entry) bool) ([]*watchlist.Entry, watchlist.EntryID, error)
-}
-
 // AlertCounter counts the active entries by when they alert. It is safe for concurrent use.
 type AlertCounter struct {
-	list      countedList
-	forecasts interface{ ForecastAlerts() forecastFunc }
-	country   watchlist.Country
+	// forecaster belongs to whoever has the turn.
+	forecaster listForecaster
+	// countEntries counts those of any status.
+	countEntries func() int
+	country      watchlist.Country
 	// position changes whenever an entry changes, once the indexes have followed.
 	position func() uint64
 	now      func() int64
@@ -56,9 +51,10 @@ type AlertCounter struct {
 }
 
 // NewAlertCounter returns a counter over a node's copy of the list.
-func NewAlertCounter(c *cluster.Node, gallery *Manager) *AlertCounter {
+func NewAlertCounter(c *cluster.Node, rows *listing.Index, gallery *Manager) *AlertCounter {
 	return &AlertCounter{
-		list: c.Registry(), forecasts: gallery, country: c.Origin().Country, log: c.Log, turn: make(chan struct{}, 1),
+		forecaster:   listForecaster{rows: rows, readEntries: c.Registry().ReadEntries, begin: gallery.ForecastAlerts},
+		countEntries: c.Registry().Count, country: c.Origin().Country, log: c.Log, turn: make(chan struct{}, 1),
 		position: func() uint64 { return c.Stamp().AppliedIndex }, now: func() int64 { return c.Now().UnixMilli() },
 	}
 }
@@ -69,7 +65,7 @@ func (a *AlertCounter) Latest() AlertCensus {
 	last, current, rested := a.state()
 	switch {
 	case current:
-	case a.list.Count() <= shortList:
+	case a.countEntries() <= shortList:
 		a.waiting.Add(1)
 		defer a.waiting.Add(-1)
 		a.turn <- struct{}{}
@@ -104,7 +100,7 @@ func (a *AlertCounter) refresh() {
 	}
 }
 
-// Count reads the whole list now. Entries last written at or before unchangedSince, in Unix milliseconds, count as Unchanged.
+// Count counts now. Entries last written at or before unchangedSince, in Unix milliseconds, count as Unchanged.
 func (a *AlertCounter) Count(ctx context.Context, unchangedSince int64) (AlertCensus, error) {
 	a.waiting.Add(1)
 	defer a.waiting.Add(-1)
@@ -117,7 +113,7 @@ func (a *AlertCounter) Count(ctx context.Context, unchangedSince int64) (AlertCe
 	}
 }
 
-// count reads the list and keeps the result, unless it fails. The caller has the turn.
+// count counts, and keeps the result, unless it fails. The caller has the turn.
 func (a *AlertCounter) count(ctx context.Context, unchangedSince int64) (AlertCensus, error) {
 	began, position := time.Now(), a.position()
 	census, err := a.tally(ctx, unchangedSince)
@@ -132,30 +128,28 @@ func (a *AlertCounter) count(ctx context.Context, unchangedSince int64) (AlertCe
 
 func (a *AlertCounter) tally(ctx context.Context, unchangedSince int64) (AlertCensus, error) {
 	census := AlertCensus{At: a.now(), Groups: map[AlertGroup]AlertTally{}}
-	forecast, pace := a.forecasts.ForecastAlerts(), snapshot.NewPacer(&a.waiting)
-	for after, more := watchlist.EntryID(""), true; more; more = after != "" {
-		page, next, err := a.list.Entries(after, countPage, nil)
-		if err == nil {
-			err = ctx.Err()
+	active, err := a.forecaster.updateForecasts(ctx, census.At, snapshot.NewPacer(&a.waiting).Step)
+	if err != nil {
+		return AlertCensus{}, fmt.Errorf("count the entries: %w", err)
+	}
+	census.FloorOverBudget = a.forecaster.floorOverBudget
+	// Neighbours are mostly of one group, so its tally is looked up only when that changes.
+	var group AlertGroup
+	var tally AlertTally
+	for i, r := range active {
+		own := AlertGroup{
+			Owner: r.Kind.Value().Origin, Public: r.Making.Value().Source.IsPublic(), Discreet: r.Forecast.IsDiscreet,
+			Unchanged: r.UpdatedAt <= unchangedSince,
 		}
-		if err != nil {
-			return AlertCensus{}, fmt.Errorf("count the entries: %w", err)
+		if i > 0 && own != group {
+			census.Groups[group] = tally
+			tally = census.Groups[own]
 		}
-		for _, e := range page {
-			if pace.Step(); e.EffectiveStatus(census.At) != watchlist.StatusActive {
-				continue
-			}
-			group := AlertGroup{
-				Owner: e.Origin, Public: e.Source.IsPublic(), Discreet: e.Action == watchlist.ActionDiscreetCheck,
-				Unchanged: e.UpdatedAt <= unchangedSince,
-			}
-			t := census.Groups[group]
-			f := forecast(e)
-			census.FloorOverBudget = f.FloorOverBudget
-			t.Add(e, f)
-			census.Groups[group] = t
-		}
-		after = next
+		group = own
+		tally.Add(r)
+	}
+	if len(active) > 0 {
+		census.Groups[group] = tally
 	}
 	return census, nil
 }

@@ -12,6 +12,7 @@ import (
 
 	"github.com/prometheus/client_golang/prometheus"
 
+	"vigie/index/listing"
 	"vigie/watchlist"
 )
 
@@ -19,13 +20,17 @@ const countedAt = 1000
 
 // judgedList is a list whose entries hold their forecast: the condition as facts, and "displaced" as assessments.
 type judgedList struct {
-	entries []*watchlist.Entry
+	entries map[watchlist.EntryID]*watchlist.Entry
+	rows    listing.Index
 	err     error
-	// position is what the counter takes for the list's state, and counts is how many counts have begun.
-	position, counts atomic.Uint64
+	// position is what the counter takes for the list's state, counts is how many counts have begun, and judged how many forecasts.
+	position, counts, judged atomic.Uint64
 }
 
 func (l *judgedList) add(n int, when watchlist.AlertCondition, change func(*watchlist.Entry)) {
+	if l.entries == nil {
+		l.entries = map[watchlist.EntryID]*watchlist.Entry{}
+	}
 	for range n {
 		e := &watchlist.Entry{
 			ID: watchlist.EntryID(fmt.Sprintf("%06d", len(l.entries))), Origin: watchlist.Origin{Country: "SEN"},
@@ -34,38 +39,35 @@ func (l *judgedList) add(n int, when watchlist.AlertCondition, change func(*watc
 		if change != nil {
 			change(e)
 		}
-		l.entries = append(l.entries, e)
+		l.put(e)
 	}
-	l.position.Add(1)
 }
 
-func (l *judgedList) Count() int { return len(l.entries) }
-
-func (l *judgedList) Entries(after watchlist.EntryID, limit int, _ func(*watchlist.Entry) bool) (
-	page []*watchlist.Entry, next watchlist.EntryID, _ error,
-) {
-	for _, e := range l.entries {
-		if len(page) == limit {
-			return page, page[limit-1].ID, l.err
-		}
-		if e.ID > after {
-			page = append(page, e)
-		}
-	}
-	return page, "", l.err
+func (l *judgedList) put(e *watchlist.Entry) {
+	l.entries[e.ID] = e
+	_ = l.rows.Apply([]watchlist.Change{{ID: e.ID, Entry: e}}, l.position.Add(1))
 }
 
-func (l *judgedList) ForecastAlerts() func(*watchlist.Entry) watchlist.AlertForecast {
+func (l *judgedList) readEntries(ids []watchlist.EntryID) (page []*watchlist.Entry, _ error) {
+	for _, id := range ids {
+		page = append(page, l.entries[id])
+	}
+	return page, l.err
+}
+
+func (l *judgedList) beginForecasts() func(*watchlist.Entry) watchlist.AlertForecast {
 	l.counts.Add(1)
 	return func(e *watchlist.Entry) watchlist.AlertForecast {
+		l.judged.Add(1)
 		return watchlist.AlertForecast{When: watchlist.AlertCondition(e.Facts), Displaced: e.Assessments == "displaced"}
 	}
 }
 
 func (l *judgedList) counter() *AlertCounter {
 	return &AlertCounter{
-		list: l, forecasts: l, country: "SEN", position: l.position.Load, now: func() int64 { return countedAt },
-		log: slog.New(slog.DiscardHandler), turn: make(chan struct{}, 1),
+		forecaster:   listForecaster{rows: &l.rows, readEntries: l.readEntries, begin: l.beginForecasts},
+		countEntries: func() int { return len(l.entries) }, country: "SEN", position: l.position.Load,
+		now: func() int64 { return countedAt }, log: slog.New(slog.DiscardHandler), turn: make(chan struct{}, 1),
 	}
 }
 
@@ -154,6 +156,59 @@ func TestLongListIsCountedInTheBackground(t *testing.T) {
 	}
 	if census, err := a.Count(t.Context(), 0); err != nil || census.Groups[ownGroup].Always != shortList+2 {
 		t.Errorf("a count on request: %+v, %v", census, err)
+	}
+}
+
+func TestCountOfALongListFollowsTheChange(t *testing.T) {
+	const size = 10 * shortList
+	l := &judgedList{}
+	l.add(size, watchlist.AlertsAlways, nil)
+	a := l.counter()
+	// count returns how many entries it has judged, and whether the result is what a plain count finds.
+	count := func() (judged uint64, isRight bool) {
+		l.judged.Store(0)
+		census, err := a.Count(t.Context(), 0)
+		must(t, err)
+		plain := map[string]int{}
+		for _, e := range l.entries {
+			if e.Matchable(countedAt) {
+				plain[e.Facts]++
+			}
+		}
+		own := census.Groups[ownGroup]
+		return l.judged.Load(), own.Always == plain["always"] && own.Never == plain["never"]
+	}
+	// move changes forecasts as the list or the rules do, without a write to the entries.
+	move := func(from, to int) {
+		for n := from; n < to; n++ {
+			l.entries[watchlist.EntryID(fmt.Sprintf("%06d", n))].Facts = "never"
+		}
+	}
+	count()
+
+	l.add(3, watchlist.AlertsNever, nil)
+	l.put(&watchlist.Entry{ID: "000001", Origin: ownGroup.Owner, Status: watchlist.StatusWithdrawn})
+	changed := l.entries["000002"].Clone()
+	changed.Facts = "never"
+	l.put(changed)
+	if judged, isRight := count(); judged > size/9 || !isRight {
+		t.Errorf("after a few changes: %d judged, right: %t", judged, isRight)
+	}
+	move(1000, 1000+size/200)
+	if _, isRight := count(); !isRight {
+		t.Error("the count misses that one entry in 200 has moved")
+	}
+	move(5000, 5003)
+	l.add(size/judgedPerChange, watchlist.AlertsAlways, nil)
+	if _, isRight := count(); !isRight {
+		t.Error("after a change of a hundredth of the list, the count misses that three entries have moved")
+	}
+	move(6000, 6003)
+	for range size / shortList {
+		count()
+	}
+	if _, isRight := count(); !isRight {
+		t.Error("some entries never have their turn")
 	}
 }
 

@@ -6,12 +6,14 @@ import (
 	"errors"
 	"strings"
 	"time"
+	"unique"
 
 	"vigie/api/client"
 	"vigie/api/gen"
 	"vigie/api/internal/access"
 	"vigie/api/internal/request"
 	"vigie/cluster/registry"
+	"vigie/index/listing"
 	"vigie/watchlist"
 	"vigie/watchlist/sharing"
 )
@@ -36,25 +38,29 @@ func (h *Inventory) GetInventory(ctx context.Context, _ gen.GetInventoryRequestO
 		return nil, err
 	}
 	out := client.Inventory{Accounts: map[string]int{}, ByLegalBasis: map[string]int{}, ByAge: []int{}}
-	err = errors.Join(h.countEntries(ctx, v, &out), h.listUsers(&out), h.listPartners(ctx, &out))
+	h.countEntries(v, &out)
+	err = errors.Join(h.listUsers(&out), h.listPartners(ctx, &out))
 	return gen.GetInventory200JSONResponse(out), err
 }
 
-func (h *Inventory) countEntries(ctx context.Context, v access.Visibility, out *client.Inventory) error {
+func (h *Inventory) countEntries(v access.Visibility, out *client.Inventory) {
 	const year = 365 * 24 * time.Hour
 	own := h.Node.Cluster.Origin()
 	now, bases := h.Access.Now(), map[string]int{}
-	entries := h.Node.Registry.EachEntry(ctx, func(e *watchlist.Entry) bool { return e.Origin.Country == own.Country })
-	for e, err := range h.Access.Scheduler.NewStream().Pace(ctx, entries) {
-		if err != nil {
-			return err
+	seesCase := map[unique.Handle[listing.Kind]]bool{}
+	for _, r := range h.Node.Listing.ListRows(listing.ByID) {
+		if r.ID.Origin() != own.Country {
+			continue
+		}
+		if _, isKnown := seesCase[r.Kind]; !isKnown {
+			seesCase[r.Kind] = v.GroupsOf(r.Kind.Value().MakeSample()).Has(sharing.Case)
 		}
 		basis := ""
-		if v.GroupsOf(e).Has(sharing.Case) {
-			basis = strings.TrimSpace(e.LegalBasis)
+		if seesCase[r.Kind] {
+			basis = strings.TrimSpace(r.LegalBasis)
 		}
 		bases[basis]++
-		age := max(int(now.Sub(time.UnixMilli(e.CreatedAt))/year), 0)
+		age := max(int(now.Sub(time.UnixMilli(r.CreatedAt))/year), 0)
 		for len(out.ByAge) <= age {
 			out.ByAge = append(out.ByAge, 0)
 		}
@@ -66,7 +72,6 @@ func (h *Inventory) countEntries(ctx context.Context, v access.Visibility, out *
 		}
 		out.ByLegalBasis[basis] += count
 	}
-	return nil
 }
 
 // listUsers adds this country's accounts, programs and edge posts.

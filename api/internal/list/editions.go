@@ -35,8 +35,7 @@ func (h *Importer) RecognisePersons(
 // proposeList returns the one of the caller's lists that has a file's persons, or a new one.
 func (h *Importer) proposeList(ctx context.Context, persons []listfile.Identity, stem string) (listfile.Proposal, error) {
 	_ = h.CatchUp(ctx) // A node that is cut off still makes a plan, which then says that it is stale.
-	live, err := h.Node.Imports.ListOfficeEntries(ctx, h.Access.Owner(request.CallOf(ctx)))
-	return edition.ProposeList(persons, live, listfile.NameList(stem)), err
+	return h.Node.Imports.ProposeList(ctx, h.Access.Owner(request.CallOf(ctx)), persons, listfile.NameList(stem))
 }
 
 // recognise compares persons with the caller's own entries.
@@ -47,17 +46,19 @@ func (h *Importer) recognise(
 	// A node that is cut off still shows a plan, as a dry run does, and says that it may be out of date.
 	out.Stale = h.CatchUp(ctx) != nil
 	name = listfile.NameList(name)
-	own, err := h.Node.Imports.LoadOwnList(ctx, h.Access.Owner(c), watchlist.Source{Format: watchlist.SourceOffice, ID: name})
+	owner, list := h.Access.Owner(c), watchlist.Source{Format: watchlist.SourceOffice, ID: name}
+	rows := h.Node.Imports.ListOwnRows(owner)
+	own, err := h.Node.Imports.LoadOwnList(ctx, owner, rows, list, edition.NewSieve(persons, name, isExcerpt))
 	if err != nil {
 		return out, err
 	}
 	if err := h.markLostSources(own.Live); err != nil {
 		return out, err
 	}
-	names := map[string]bool{}
+	names := h.Node.Imports.CountLists(rows)
 	for _, s := range own.Live {
-		if s.Source.Format == watchlist.SourceOffice {
-			names[s.Source.ID] = true
+		if s.IsPart && s.Source.Format == watchlist.SourceOffice {
+			names[s.Source.ID]++
 		}
 	}
 	matches, gone := edition.Recognise(persons, own.Live, own.TakenOff, name, isExcerpt)

@@ -117,14 +117,6 @@ func (h *Reader) GetEntry(ctx context.Context, req gen.GetEntryRequestObject) (g
 	return gen.GetEntry200JSONResponse(out), nil
 }
 
-// filterBySource narrows a filter down to the caller's own entries that came from a format and are not withdrawn.
-func (h *Reader) filterBySource(c *request.Call, keep func(*watchlist.Entry) bool, format string) func(*watchlist.Entry) bool {
-	origin := h.Access.Owner(c)
-	return func(e *watchlist.Entry) bool {
-		return isFromSource(e, format) && h.Access.SameOwner(e.Origin, origin) && keep(e)
-	}
-}
-
 // listDisclosed converts what the owner of a partner's entry has disclosed, as far as the reader may see those fields.
 func (h *Reader) listDisclosed(e *watchlist.Entry, seen sharing.Groups) ([]client.DisclosedPart, error) {
 	parts, err := h.Node.Partners.Disclosed(e.ID)

@@ -12,6 +12,7 @@ import (
 	"vigie/api/gen"
 	"vigie/api/internal/request"
 	"vigie/api/internal/wire"
+	"vigie/index/listing"
 	"vigie/watchlist"
 	"vigie/watchlist/cell"
 	"vigie/watchlist/list/listfile"
@@ -269,10 +270,11 @@ func (h *Importer) linkImported(ctx context.Context, read *listfile.List) ([]cli
 		return nil, err
 	}
 	c := request.CallOf(ctx)
-	keep := h.Reader.filterBySource(c, func(*watchlist.Entry) bool { return true }, read.SourceFormat())
+	isOther := func(r *listing.Row) bool { return !isFromSource(r, read.SourceFormat()) }
+	rows := slices.DeleteFunc(h.Node.Imports.ListOwnRows(h.Access.Owner(c)), isOther)
 	var earlier []listfile.Imported
 	names := map[watchlist.EntryID]string{}
-	for e, err := range h.Node.Registry.EachEntry(ctx, keep) {
+	for e, err := range h.Node.Imports.EachEntry(ctx, rows) {
 		if err != nil {
 			return nil, err
 		}

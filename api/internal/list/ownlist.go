@@ -16,7 +16,8 @@ import (
 func (h *Importer) recogniseForeign(ctx context.Context, persons []listfile.Identity, format string) (out client.Recognition, _ error) {
 	c := request.CallOf(ctx)
 	out.Stale = h.CatchUp(ctx) != nil
-	own, err := h.Node.Imports.LoadOwnList(ctx, h.Access.Owner(c), watchlist.Source{Format: format})
+	owner, list := h.Access.Owner(c), watchlist.Source{Format: format}
+	own, err := h.Node.Imports.LoadOwnList(ctx, owner, h.Node.Imports.ListOwnRows(owner), list, edition.NewSieve(nil, "", true))
 	if err != nil {
 		return out, err
 	}

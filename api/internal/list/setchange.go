@@ -6,7 +6,6 @@ import (
 	"fmt"
 	"slices"
 	"strconv"
-	"strings"
 
 	"vigie/api/client"
 	"vigie/api/gen"
@@ -98,10 +97,8 @@ func checkSetChange(in *client.SetChange) error {
 // findPage returns the next entries of the selection that the act is for. Ticked entries all get a result.
 func (w *setWriter) findPage(ctx context.Context, isTrial bool) ([]*watchlist.Entry, watchlist.EntryID, error) {
 	in, t := w.in, w.table
-	t.skipsEnded = in.Act == ""
-	isTaken := func(e *watchlist.Entry) bool {
-		return strings.HasPrefix(e.CaseReference, in.Filter.CaseReference) && (in.Entries != nil || w.isFor(e))
-	}
+	t.skipsEnded, t.casePrefix = in.Act == "", in.Filter.CaseReference
+	isTaken := func(e *watchlist.Entry) bool { return in.Entries != nil || w.isFor(e) }
 	if in.Act != "" && in.Entries != nil {
 		for i, id := range *in.Entries {
 			if r := w.Node.Listing.FindRow(watchlist.EntryID(id)); r == nil || !w.Access.SameOwner(r.Kind.Value().Origin, t.owner) {

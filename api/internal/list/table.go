@@ -29,6 +29,8 @@ type table struct {
 	now        int64
 	kinds      map[unique.Handle[listing.Kind]]*kindView
 	ofCase     listing.Query
+	// casePrefix is how the case reference must begin, letter for letter.
+	casePrefix string
 	// batch is the one that the filters name, if any.
 	batch watchlist.Batch
 	// skipsEnded leaves out the entries that have ended.
@@ -97,6 +99,7 @@ func (t *table) admits(r *listing.Row, view *kindView) bool {
 	e.ReviewBy, e.ExpiresAt = r.ReviewBy, r.ExpiresAt
 	return view.isAsked && view.groups.Has(sharing.Core) && r.UpdatedAt >= t.batch.CreatedAt && !(t.skipsEnded && r.Ended(t.now)) &&
 		(p.Case == "" || (view.groups.Has(sharing.Case) && t.ofCase.IsOfCase(r))) &&
+		(p.Source == "" || isFromSource(r, string(p.Source))) &&
 		(p.Status == "" || e.EffectiveStatus(t.now) == watchlist.Status(p.Status)) &&
 		(p.EndingWithin == 0 || e.EndsWithin(p.EndingWithin, t.now)) &&
 		(p.ReviewWithin == 0 || e.ReviewWithin(p.ReviewWithin, t.now))
@@ -131,16 +134,18 @@ func (t *table) arrange(rows []*listing.Row) []*listing.Row {
 
 // readAdmitted returns the entry of a row if it passes all filters, and otherwise nil.
 func (t *table) readAdmitted(r *listing.Row) (*watchlist.Entry, error) {
-	if r == nil || !t.admits(r, t.viewKind(r)) {
+	isAdmitted := func(r *listing.Row) bool {
+		return strings.HasPrefix(r.CaseReference, t.casePrefix) && t.admits(r, t.viewKind(r))
+	}
+	if r == nil || !isAdmitted(r) {
 		return nil, nil
 	}
 	e, err := t.Node.Registry.FindEntry(r.ID)
 	if e == nil {
 		return nil, err
 	}
-	r = listing.NewRow(e) // The entry may have changed since its row was read.
-	hasSource := t.params.Source == "" || isFromSource(e, string(t.params.Source))
-	if !t.admits(r, t.viewKind(r)) || !hasSource || !t.hasForecast(e) {
+	// The entry may have changed since its row was read.
+	if !isAdmitted(listing.NewRow(e)) || !t.hasForecast(e) {
 		return nil, nil
 	}
 	if t.batch.ID == "" {
@@ -153,8 +158,8 @@ func (t *table) readAdmitted(r *listing.Row) (*watchlist.Entry, error) {
 	return e, err
 }
 
-func isFromSource(e *watchlist.Entry, format string) bool {
-	return e.Source.Format == format && e.Status != watchlist.StatusWithdrawn
+func isFromSource(r *listing.Row, format string) bool {
+	return r.Making.Value().Source.Format == format && r.Kind.Value().Status != watchlist.StatusWithdrawn
 }
 
 // eachEntry yields the entries that pass the filters, by id and after the given one. With ticked ids it yields only those.
@@ -201,7 +206,7 @@ func takePage(
 // filterByContent applies the filters that have to read each entry.
 func (t *table) filterByContent(ctx context.Context, rows []*listing.Row) (kept []*listing.Row, _ error) {
 	p := t.params
-	if !p.Indistinct && !p.Displaced && p.Source == "" && p.Batch == "" {
+	if !p.Indistinct && !p.Displaced && p.Batch == "" {
 		return rows, nil
 	}
 	for _, r := range rows {

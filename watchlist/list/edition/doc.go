@@ -6,6 +6,8 @@
 // who has left the list. Where it can't be sure it pairs nobody: a person who is added anew costs less than a photo and a warrant
 // that pass to a stranger. If such a row may still be the person of an entry that has vanished, it raises a question.
 //
+// A Sieve picks the entries that those two need.
+//
 // A Statement is what anybody says of an entry, and WriteOver the one way in which it is written, corrected names included.
 // Target.ApplyLine does that for the Line of an import, after it has merged the line with the stored entry.
 //

@@ -155,7 +155,7 @@ func listClosedOutside(lines, outside []*person, name string, takenOff *takenoff
 		return l != nil && l.line.State == listfile.LineClosed && (!l.ownCase || l.reference == e.reference)
 	})
 	for _, e := range closed {
-		isOfOtherList := !isUnnamed(e.entry) && (isChosen || e.entry.Source.Format != watchlist.SourceOffice)
+		isOfOtherList := !isUnnamed(e.entry.Source) && (isChosen || e.entry.Source.Format != watchlist.SourceOffice)
 		if isOfOtherList || e.entry.Batch == "" || e.entry.IsPart || e.partner.reference != e.reference {
 			doubted[e.entry.ID] = true
 		}

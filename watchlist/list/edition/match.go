@@ -71,6 +71,9 @@ func (m *matcher) match(l *person) listfile.Match {
 	}
 	if e := l.partner; e != nil {
 		match = makeMatch(l, e, m.relate(l, e, m.listed[e.entry.ID]))
+		if match.Relation == "edition" {
+			match.Digest = e.entry.Digest
+		}
 		if match.Relation == "edition" && !m.shared[e.entry.ID] && !m.isExcerpt {
 			match.MergedRows = m.mergedRows[l]
 		}

@@ -21,19 +21,17 @@ func isSameList(common, listSize, fileSize int) bool {
 }
 
 // ProposeList returns the list of which a file is an edition, by its persons, or else a new one. stem is what the file's name says of
-// the list. A list of that name needs fewer persons in common.
-func ProposeList(persons []listfile.Identity, stored []*Stored, stem string) (best listfile.Proposal) {
+// the list. A list of that name needs fewer persons in common. sizes has the number of persons of each list.
+func ProposeList(persons []listfile.Identity, stored []*Stored, sizes map[string]int, stem string) (best listfile.Proposal) {
 	var lines, entries []*person
 	for i := range persons {
 		l := newPerson(&persons[i])
 		l.line, lines = &persons[i], append(lines, l)
 	}
-	sizes := map[string]int{}
 	for _, s := range stored {
 		if s.Source.Format == watchlist.SourceOffice && !s.IsMerged {
 			e := newPerson(&s.Identity)
 			e.entry, entries = s, append(entries, e)
-			sizes[s.Source.ID]++
 		}
 	}
 	restoreCases(lines, entries)
@@ -109,26 +107,30 @@ const (
 )
 
 // isUnnamed reports whether nobody has said to which list an entry belongs.
-func isUnnamed(s *Stored) bool {
-	return s.Source == watchlist.Source{} || s.Source.Format == watchlist.SourceOffice && listfile.IsProposedName(s.Source.ID)
+func isUnnamed(s watchlist.Source) bool {
+	return s == watchlist.Source{} || s.Format == watchlist.SourceOffice && listfile.IsProposedName(s.ID)
+}
+
+// group stands for the entries of one import, or of a list that nobody has named.
+type group struct {
+	batch watchlist.BatchID
+	list  string
+}
+
+// findGroup returns the group of an entry of some source and batch, as the file of a list sees it.
+func findGroup(source watchlist.Source, batch watchlist.BatchID, list watchlist.Source) (_ group, ok bool) {
+	if source == list || source == (watchlist.Source{}) {
+		return group{batch: batch}, batch != ""
+	}
+	return group{list: source.ID}, list.ID != "" && isUnnamed(source)
 }
 
 // findStandings returns the function that tells an entry's standing, once lines and entries are paired. The entries whose list nobody
 // has named go by the import that made them, or by the list that was proposed for them.
 func findStandings(live []*person, source watchlist.Source, fileSize int) func(*person) standing {
-	type group struct {
-		batch watchlist.BatchID
-		list  string
-	}
-	findGroup := func(s *Stored) (_ group, ok bool) {
-		if s.Source == source || s.Source == (watchlist.Source{}) {
-			return group{batch: s.Batch}, s.Batch != ""
-		}
-		return group{list: s.Source.ID}, source.ID != "" && isUnnamed(s)
-	}
 	sizes, common := map[group]int{}, map[group]int{}
 	for _, e := range live {
-		if g, ok := findGroup(e.entry); ok {
+		if g, ok := findGroup(e.entry.Source, e.entry.Batch, source); ok {
 			sizes[g]++
 			if l := e.partner; l != nil && (!l.ownCase || shareCase(l, e)) {
 				common[g]++
@@ -151,7 +153,7 @@ func findStandings(live []*person, source watchlist.Source, fileSize int) func(*
 		if e.entry.Source == source {
 			return member
 		}
-		g, _ := findGroup(e.entry)
+		g, _ := findGroup(e.entry.Source, e.entry.Batch, source)
 		return standings[g]
 	}
 }

@@ -18,6 +18,8 @@ type Stored struct {
 	Source   watchlist.Source
 	// Batch is the import that made the entry, or "".
 	Batch watchlist.BatchID
+	// Digest is that of listfile.Match.
+	Digest string
 	// IsMerged marks a merged entry as it is now, and IsPart one of the entries that it was made of. They have the same ID.
 	IsMerged, IsPart bool
 	// IsMainPart marks the part into which the others were merged.
@@ -48,6 +50,9 @@ func Summarise(e *watchlist.Entry, parts []watchlist.MergedPart) []*Stored {
 func Recognise(
 	persons []listfile.Identity, stored []*Stored, takenOff *takenoff.Index, name string, isExcerpt bool,
 ) (matches []listfile.Match, gone []Gone) {
+	if len(stored) == 0 && takenOff.IsEmpty() {
+		return nil, nil
+	}
 	source := watchlist.Source{Format: watchlist.SourceOffice, ID: name}
 	var lines, live, merged []*person
 	for i := range persons {

@@ -131,6 +131,7 @@ func TestProposeList(t *testing.T) {
 	for _, id := range parse(strings.Join(makePersons(0, 10, "R"), ";")) {
 		stored = append(stored, &Stored{Identity: id, Source: watchlist.Source{Format: watchlist.SourceOffice, ID: "mbour #1"}})
 	}
+	sizes := map[string]int{"mbour #1": len(stored)}
 	for _, c := range []struct {
 		what, stem string
 		rows       []string
@@ -147,7 +148,7 @@ func TestProposeList(t *testing.T) {
 		{"a long list with most of them", "joal", makePersons(4, 90, "R"), "joal #1"},
 		{"the same persons in other cases", "joal", makePersons(0, 10, "J"), "joal #1"},
 	} {
-		if got := ProposeList(parse(strings.Join(c.rows, ";")), stored, c.stem); got.Name != c.want || got.Partial {
+		if got := ProposeList(parse(strings.Join(c.rows, ";")), stored, sizes, c.stem); got.Name != c.want || got.Partial {
 			t.Errorf("%s: %+v, want %s", c.what, got, c.want)
 		}
 	}

@@ -44,7 +44,15 @@ func getField(of any, field string) reflect.Value {
 }
 
 func agree(a, b reflect.Value) bool {
-	return a.Kind() == reflect.Slice && a.Len()+b.Len() == 0 || reflect.DeepEqual(a.Interface(), b.Interface())
+	if a.Kind() != reflect.Slice {
+		return a.Equal(b)
+	}
+	for i := range min(a.Len(), b.Len()) {
+		if !agree(a.Index(i), b.Index(i)) {
+			return false
+		}
+	}
+	return a.Len() == b.Len()
 }
 
 // Diff names the fields in which two versions differ, in order.

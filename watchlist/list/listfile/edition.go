@@ -90,7 +90,9 @@ func (l *List) IsExcerpt() bool {
 
 // Match is the entry that a node has recognised for a line. It is the contract's ListMatch.
 type Match struct {
-	Entry string
+	// Digest is DigestEntry of an entry that is still as an import has made it, and "" for any other.
+	Digest string
+	Entry  string
 	// KeepsList tells that the line updates an entry of another list, where it stays.
 	KeepsList bool
 	Line      int
@@ -120,7 +122,7 @@ var matchWarnings = map[string]string{
 func (l *List) ApplyMatches(matches []Match) {
 	l.heldNames = map[string]bool{}
 	updates := newUpdateMaker(l)
-	byLine := map[int]Match{}
+	byLine := make(map[int]Match, len(matches))
 	for _, m := range matches {
 		byLine[m.Line] = m
 		if m.Relation == "edition" {
@@ -160,4 +162,7 @@ func (l *List) ApplyMatches(matches []Match) {
 	}
 	l.joinMergedRows(byLine)
 	l.settlePlan()
+	for _, r := range l.Records {
+		r.IsUnchanged = r.Update != nil && r.repeatsEntry(byLine[r.Line].Digest)
+	}
 }

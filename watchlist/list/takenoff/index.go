@@ -33,6 +33,9 @@ func (x *Index) Add(id watchlist.EntryID, digests []uint64) {
 	}
 }
 
+// IsEmpty reports whether nobody was taken off.
+func (x *Index) IsEmpty() bool { return len(x.entries) == 0 }
+
 // Find returns the withdrawn or erased entry whose person the row may be, or "".
 func (x *Index) Find(row Row) watchlist.EntryID { return x.findMarks(markRow(row)...) }
 
@@ -48,7 +51,7 @@ func (x *Index) IsNewCase(row Row) bool {
 }
 
 func (x *Index) findMarks(marks ...string) watchlist.EntryID {
-	if len(x.entries) == 0 {
+	if x.IsEmpty() {
 		return ""
 	}
 	for _, mark := range marks {

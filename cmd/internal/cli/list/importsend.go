@@ -92,6 +92,10 @@ type pendingLine struct {
 // loadUnsent returns a line and the bytes of its photos, or nil if an earlier run has left nothing of it to send.
 func (s *sender) loadUnsent(ctx context.Context, rec *listfile.Record) (*pendingLine, int, error) {
 	step, done := s.journal.Done(rec.Line, 0)
+	if rec.IsUnchanged && string(rec.Entry.ID) != s.deriveEntryID(rec.Line) {
+		s.recordUnchanged(rec)
+		return nil, 0, nil
+	}
 	if id := rec.Entry.ID; id != "" && id != step.Entry && rec.Entry.Revision == 0 {
 		done = false // The person is listed anew, or the line's entry was merged into another.
 	}
@@ -113,6 +117,19 @@ func (s *sender) loadUnsent(ctx context.Context, rec *listfile.Record) (*pending
 	}
 	pc, err := s.loadLine(ctx, rec)
 	return &pc, pc.size, err
+}
+
+// recordUnchanged records what the node would answer to a line that repeats its entry.
+func (s *sender) recordUnchanged(rec *listfile.Record) {
+	e := &rec.Entry
+	instruction := &client.LineInstruction{Action: client.Action(e.Action), ExpiresAt: time.UnixMilli(e.ExpiresAt), Caveats: e.Caveats}
+	for _, warning := range e.Warnings {
+		instruction.Warnings = append(instruction.Warnings, client.SafetyWarning(warning))
+	}
+	s.updateReport(func(r *importReport) {
+		r.Reading.countUpdate(false)
+		s.im.results[rec.Line] = client.ImportResult{Outcome: "unchanged", Instruction: instruction}
+	})
 }
 
 // post sends lines in one request.
