@@ -170,6 +170,8 @@ type generation struct {
 	clearKeys map[string]bool
 	// torn: the lines of the touched bucket were found damaged.
 	torn atomic.Bool
+	// hasSoundLines tells that they were checked and found whole.
+	hasSoundLines atomic.Bool
 	// scannedBytes belongs to View.noteScanned.
 	scannedBytes atomic.Int64
 	// users counts the readers, and one for being current. At 0 the file is

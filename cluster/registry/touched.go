@@ -175,7 +175,7 @@ func (s *Store) ChangedSince(since uint64) (changes iter.Seq2[watchlist.Change, 
 var errUntold = errors.New("the registry does not know what changed since")
 
 // touchedSince lists, without the entries themselves, what was written after
-// since. All lines are checked first, if there can be any.
+// since. The first reader of a file checks all lines, so that later ones pay only for the changes.
 func (v *View) touchedSince(since uint64) ([]watchlist.Change, error) {
 	st, err := v.g.getState(v.tx)
 	if err != nil {
@@ -188,24 +188,24 @@ func (v *View) touchedSince(since uint64) ([]watchlist.Change, error) {
 	if t.Newest != 0 && since >= t.Newest {
 		return nil, nil // what was applied since wrote no entry, as after most starts
 	}
+	c := v.tx.Bucket(touchedBucket).Cursor()
+	if !v.g.hasSoundLines.Load() {
+		var found touched
+		for k, _ := c.First(); k != nil; k, _ = c.Next() {
+			found.Sum.Add(touchedLine(k))
+			found.Lines++
+		}
+		if found.Lines != t.Lines || found.Sum != t.Sum {
+			v.g.torn.Store(true)
+			return nil, errUntold
+		}
+		v.g.hasSoundLines.Store(true)
+	}
 	var list []watchlist.Change
 	last := map[watchlist.EntryID]uint64{}
-	var found touched
-	c := v.tx.Bucket(touchedBucket).Cursor()
-	for k, _ := c.First(); k != nil; k, _ = c.Next() {
-		found.Sum.Add(touchedLine(k))
-		found.Lines++
-		if len(k) < 8 {
-			continue // not ours: the sum will tell
-		}
-		if index := binary.BigEndian.Uint64(k); index > since {
-			id := watchlist.EntryID(k[8:])
-			list, last[id] = append(list, watchlist.Change{ID: id, Index: index}), index
-		}
-	}
-	if found.Lines != t.Lines || found.Sum != t.Sum {
-		v.g.torn.Store(true)
-		return nil, errUntold
+	for k, _ := c.Seek(touchedKey(since+1, "")); len(k) >= 8; k, _ = c.Next() {
+		id, index := watchlist.EntryID(k[8:]), binary.BigEndian.Uint64(k)
+		list, last[id] = append(list, watchlist.Change{ID: id, Index: index}), index
 	}
 	return slices.DeleteFunc(list, func(c watchlist.Change) bool { return last[c.ID] != c.Index }), nil
 }
