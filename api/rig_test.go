@@ -166,6 +166,12 @@ func newRig(t testing.TB, change ...func(*setup)) *rig {
 	r.s, err = New(r.node, r.options)
 	r.must(err)
 	r.await("a leader", func() bool { return r.node.Cluster.Linearizable(context.Background()) == nil && r.stamp().Connected })
+	// The node records its new port by itself. No test must see that write in the middle of its own.
+	r.await("the node's address", func() bool {
+		self, err := r.node.Registry.Member(r.stamp().Node)
+		return err == nil && self.ClusterAddr == r.node.Cluster.Addr()
+	})
+	r.must(r.node.Cluster.Linearizable(context.Background()))
 	if values := conf.ListValues(); !maps.Equal(values, r.node.Settings().ListValues()) {
 		r.set(values)
 	}
