@@ -121,6 +121,9 @@ func runManifest(cmd *cobra.Command, env *cli.Env, req client.ManifestRequest) e
 		return err
 	}
 	if broken != nil {
+		if cmd.Context().Err() != nil {
+			broken = errors.New("interrupted")
+		}
 		return hint.Wrap(fmt.Errorf("only %d of %d travellers are in the result: %w", len(result.Travellers), result.Persons, broken),
 			"Screen the file again; on a slow link, raise --timeout.")
 	}
