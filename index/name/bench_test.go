@@ -12,6 +12,7 @@ import (
 
 	"vigie/matcher/eval"
 	"vigie/watchlist"
+	"vigie/watchlist/names"
 )
 
 func entryOf(n int, full ...string) *watchlist.Entry {
@@ -74,4 +75,22 @@ func BenchmarkSearch(b *testing.B) {
 			})
 		}
 	}
+}
+
+// BenchmarkAlike searches as a match does, for the strangers of a manifest.
+func BenchmarkAlike(b *testing.B) {
+	x := newIndex(b)
+	if err := x.Rebuild(entriesOf(eval.Names(1, 100_000)), 1); err != nil {
+		b.Fatal(err)
+	}
+	strangers, found := eval.Names(3, 5000), 0
+	for i := 0; b.Loop(); i++ {
+		list, _, err := x.Alike(b.Context(), []watchlist.Name{{Full: strangers[i%len(strangers)]}}, leadScore-names.MaxOrderCost)
+		if err != nil {
+			b.Fatal(err)
+		}
+		found += len(list)
+	}
+	b.ReportMetric(float64(found)/float64(b.N), "found/op")
+	b.ReportMetric(float64(len(x.state.Load().lexicon)), "words")
 }

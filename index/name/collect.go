@@ -74,7 +74,9 @@ func (s *searcher) find(byTerm map[term]mask) {
 func (s *searcher) findSimilar(text string, m mask) {
 	k := fuzziness(len(text))
 	for _, b := range s.st.blocks {
-		b.similar(text, k, func(w uint32) { s.meet(w, m) })
+		for _, w := range b.findSimilar(text) {
+			s.meet(w, m)
+		}
 	}
 	for w := s.st.covered(); int(w) < len(s.st.lexicon); w++ {
 		x := s.st.lexicon[w]
@@ -191,11 +193,7 @@ func (s *searcher) rarest(suffice func(set uint16) bool) (set uint16) {
 // that meet the word so; a name that holds two such words counts twice.
 func (s *searcher) borne() (count [2 * nearShift]int) {
 	for _, w := range s.words {
-		held := 0
-		for _, seg := range s.st.segments {
-			_, n := seg.holding(w)
-			held += n
-		}
+		held := s.st.countHolders(w)
 		for m := s.met[w]; m != 0; m &= m - 1 {
 			count[bits.TrailingZeros64(uint64(m))] += held
 		}
@@ -214,12 +212,23 @@ func (s *searcher) uncommon() (set mask) {
 		for _, c := range []struct {
 			bit, limit int
 		}{{i, commonWord}, {i + nearShift, commonNear}} {
-			if count[c.bit]+len(s.st.delta) <= c.limit || s.countLive(1<<c.bit, c.limit+1) <= c.limit {
+			isFew := count[c.bit]+len(s.st.delta) <= c.limit
+			if isFew || s.countCommonest(1<<c.bit)-s.st.dead <= c.limit && s.countLive(1<<c.bit, c.limit+1) <= c.limit {
 				set |= 1 << c.bit
 			}
 		}
 	}
 	return set
+}
+
+// countCommonest counts the holders of the commonest word that meets a word of the query.
+func (s *searcher) countCommonest(of mask) (most int) {
+	for _, w := range s.words {
+		if s.met[w]&of != 0 {
+			most = max(most, s.st.countHolders(w))
+		}
+	}
+	return most
 }
 
 // countLive counts the living names that meet a word of the query, at most most.

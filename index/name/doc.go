@@ -24,7 +24,8 @@
 // search.go. Its result depends on the entries alone, not on how they are spread
 // over delta and parts. A name such as "Fatou DIOP épouse NDIAYE" is indexed and
 // searched once for each of its names.Readings, and the best one counts. Pruning never
-// changes the answer: a name is skipped only if an upper bound of its score is too low.
+// changes the answer: a name is skipped only if an upper bound of its score is too low. Three bounds
+// come before a score, each dearer and tighter: names.Sieve, then names.Bound of rough rows, then of exact ones.
 //
 // ADR 0013 says why this is not bleve, which the tests hold it against.
 package name

@@ -3,6 +3,7 @@ package name
 import (
 	"math/bits"
 	"slices"
+	"sync"
 
 	"vigie/watchlist/names"
 )
@@ -61,6 +62,10 @@ type block struct {
 	from  [maxLetters + 2]uint32
 	sums  []letterSum
 	spelt []spelling
+	// similars remembers what findSimilar gave for some of the block's own words. No traveller's word is kept.
+	similars *sync.Map
+	// pairings holds, in the first block, the pairings of common words by their tokens. They depend on the table.
+	pairings *sync.Map
 }
 
 // spelling is one way of writing a word.
@@ -74,7 +79,7 @@ const maxLetters = 40
 
 // buildBlock makes the dictionary of the words from..to of the lexicon.
 func buildBlock(lexicon []word, from, to uint32) *block {
-	b := &block{first: from, to: to, families: familiesOf(lexicon, from, to)}
+	b := &block{first: from, to: to, families: familiesOf(lexicon, from, to), similars: new(sync.Map), pairings: new(sync.Map)}
 	spellings := make([]spelling, 0, to-from)
 	for f := range b.rows {
 		b.rows[f] = map[string]uint32{}
@@ -164,6 +169,19 @@ func (b *block) lookup(t term) []uint32 {
 		return nil
 	}
 	return b.words[b.start[row]:b.start[row+1]]
+}
+
+// findSimilar gives the words that are spelt as near to text as its length allows. The caller must not change them.
+func (b *block) findSimilar(text string) (words []uint32) {
+	row, isListed := b.rows[fieldToken][text]
+	if known, ok := b.similars.Load(row); isListed && ok {
+		return known.([]uint32)
+	}
+	b.similar(text, fuzziness(len(text)), func(w uint32) { words = append(words, w) })
+	if isListed {
+		b.similars.Store(row, words)
+	}
+	return words
 }
 
 // similar calls f with the words of which a spelling differs from text by at most

@@ -13,6 +13,7 @@ import (
 	"vigie/internal/testkit"
 	"vigie/matcher/eval"
 	"vigie/watchlist"
+	"vigie/watchlist/names"
 )
 
 // plainCounts have few names that very many bear, so that words are common by every
@@ -125,6 +126,41 @@ func checkAlike(t *testing.T, x *Index, l plainList, list []watchlist.Name) {
 	want := slices.DeleteFunc(l.answer(x.Table(), watchlist.NameQuery{Names: list, K: maxAlike}, true), func(m watchlist.NameMatch) bool { return m.Score < leadScore })
 	if diff := gocmp.Diff(want, got); diff != "" {
 		t.Fatalf("names %+v: a scan of all names and the index differ (- scan, + index):\n%s", list, diff)
+	}
+}
+
+// TestSieveHidesNoScore holds the sieve's bound against the score of every name, also those that no stage would admit.
+func TestSieveHidesNoScore(t *testing.T) {
+	r := rand.New(rand.NewPCG(6, 2026))
+	entries, l := plainEntries(r, 0, 400), plainList{}
+	for _, e := range entries {
+		l.put(e)
+	}
+	var sieve names.Sieve
+	passed, all := 0, 0
+	for range 150 {
+		for _, words := range queryReadings(plainQuery(r, entries).Names[0], func(string) bool { return false }) {
+			probe := plainParse(names.Shipped(), words)
+			sieve.Reset(probe)
+			for _, list := range l {
+				var reach names.Reach
+				for _, word := range list[0].tokens {
+					sketch, pairs := word.Sketch(), uint16(0)
+					for i := range probe {
+						pairs |= uint16(bit(sieve.MayPair(i, word, &sketch))) << i
+					}
+					reach = reach.Add(sieve.Measure(word, &sketch, pairs))
+				}
+				bound := sieve.Bound(reach)
+				if score, _ := list[0].score(probe); bound < score {
+					t.Fatalf("%v: a name scores %f, above its bound %f", words, score, bound)
+				}
+				passed, all = passed+bit(bound >= leadScore), all+1
+			}
+		}
+	}
+	if passed == 0 || passed > all/2 {
+		t.Errorf("%d of %d names pass the sieve", passed, all)
 	}
 }
 

@@ -19,6 +19,26 @@ func queryReadings(n watchlist.Name, listed func(word string) bool) (out [][]nam
 	return out
 }
 
+// findWord finds a word in the dictionary.
+func (s *state) findWord(raw names.Raw) (w uint32, ok bool) {
+	for _, b := range s.blocks {
+		for _, w := range b.lookup(term{fieldToken, raw.Text}) {
+			if !s.lexicon[w].joined && s.lexicon[w].Raw == raw {
+				return w, true
+			}
+		}
+	}
+	return 0, false
+}
+
+// findToken gives the keys of a word, from the dictionary if that has them.
+func (s *state) findToken(raw names.Raw) *names.Token {
+	if w, ok := s.findWord(raw); ok {
+		return s.lexicon[w].Token
+	}
+	return s.token(raw)
+}
+
 // holds reports whether the name of a living entry holds a word of these letters.
 func (s *state) holds(text string) bool {
 	held := func(w uint32) bool { return !s.lexicon[w].joined && s.lexicon[w].Text == text && s.isBorne(w) }

@@ -3,7 +3,6 @@ package name
 import (
 	"cmp"
 	"slices"
-	"strings"
 
 	"vigie/watchlist/names"
 )
@@ -19,10 +18,12 @@ import (
 // that have it. Only names whose rough tuple may be among the best get exact rows.
 type scorer struct {
 	query    []*names.Token
-	sketches []names.Sketch // of the query's words
+	sieve    names.Sieve
+	pairings [names.MaxTokens]pairings // of the query's words
 	st       *state
-	// rough and exact are 1 more than the row of a word of the lexicon, or 0; used
-	// lists the words that have one.
+	// reaches holds the reach of each word of the lexicon that was measured; used lists those words.
+	reaches []names.Reach
+	// rough and exact are 1 more than the row of a measured word, or 0.
 	rough, exact []uint16
 	used         []uint32
 	rows         []row
@@ -94,12 +95,12 @@ const (
 
 func (s *scorer) reset(query []*names.Token, st *state) {
 	for _, w := range s.used {
-		s.rough[w], s.exact[w] = 0, 0
+		s.reaches[w], s.rough[w], s.exact[w] = names.Reach{}, 0, 0
 	}
 	s.query, s.st, s.used, s.rows, s.tuples, s.order = query, st, s.used[:0], s.rows[:0], s.tuples[:0], s.order[:0]
 	if len(s.rough) < len(st.lexicon) {
 		n := len(st.lexicon) + len(st.lexicon)/8
-		s.rough, s.exact = make([]uint16, n), make([]uint16, n)
+		s.reaches, s.rough, s.exact = make([]names.Reach, n), make([]uint16, n), make([]uint16, n)
 	}
 	if s.kinds == nil {
 		s.kinds, s.memo = map[kind]uint16{}, [2]map[uint64]int32{{}, {}}
@@ -107,19 +108,37 @@ func (s *scorer) reset(query []*names.Token, st *state) {
 	clear(s.kinds)
 	clear(s.memo[0])
 	clear(s.memo[1])
-	s.sketches = s.sketches[:0]
-	for _, t := range query {
-		s.sketches = append(s.sketches, t.Sketch())
+	s.sieve.Reset(query)
+	for i, t := range query {
+		s.pairings[i] = st.findPairings(t)
 	}
 }
 
 // forget lets go of the query and of the state.
 func (s *scorer) forget() {
 	s.query, s.st = nil, nil
-	clear(s.sketches)
+	s.sieve.Reset(nil)
+	clear(s.pairings[:])
 	clear(s.rows)
 	clear(s.tuples)
 	clear(s.entry)
+}
+
+// sift gives a first bound on the score of a name. Every name must pass here before it gets a tuple.
+func (s *scorer) sift(words []uint32) float64 {
+	var sum names.Reach
+	for _, w := range words {
+		if s.reaches[w] == (names.Reach{}) {
+			var pairs uint16
+			for i := range s.query {
+				pairs |= uint16(bit(s.mayPair(i, w))) << i
+			}
+			s.reaches[w] = s.sieve.Measure(s.st.lexicon[w].Token, &s.st.sketches[w], pairs)
+			s.used = append(s.used, w)
+		}
+		sum = sum.Add(s.reaches[w])
+	}
+	return s.sieve.Bound(sum)
 }
 
 // tuple gives the number of the tuple of a name's words, by their exact rows or by
@@ -190,11 +209,11 @@ func (s *scorer) fill(words []uint32, exact bool) bool {
 	return all
 }
 
-// fetch reads a first bit of the words that have no row yet, so that the memory of
+// fetch reads a first bit of the words that were not measured yet, so that the memory of
 // many is on its way at once; the sum keeps the compiler from leaving it out.
 func (s *scorer) fetch(words []uint32) (sum names.Class) {
 	for _, w := range words {
-		if s.rough[w] == 0 {
+		if s.reaches[w] == (names.Reach{}) {
 			sum += s.st.sketches[w].Class
 		}
 	}
@@ -210,17 +229,14 @@ func (s *scorer) row(w uint32, exact bool) uint16 {
 	if n != 0 || len(s.rows) >= maxRows {
 		return n
 	}
-	if s.rough[w] == 0 {
-		s.used = append(s.used, w)
-	}
 	if exact {
 		s.exact[w] = s.makeExact(w)
 		return s.exact[w]
 	}
 	sk := &s.st.sketches[w]
-	if r, ok := s.compareRoughly(sk); ok {
+	if r, ok := s.compareRoughly(w); ok {
 		k := kindOf(sk)
-		for i := range s.sketches {
+		for i := range s.query {
 			l := levelOf(float64(r.sims[i]))
 			r.sims[i] = float32(levels[l])
 			k.levels = k.levels<<4 | uint64(l)
@@ -239,7 +255,7 @@ func (s *scorer) row(w uint32, exact bool) uint16 {
 
 func (s *scorer) makeExact(w uint32) uint16 {
 	r := s.compare(w)
-	if sk := &s.st.sketches[w]; r.sims == [names.MaxTokens]float32{} && !s.joins(r.token) {
+	if sk := &s.st.sketches[w]; r.sims == [names.MaxTokens]float32{} && !s.sieve.MayJoin(r.token) {
 		return s.share(kindOf(sk), r, w)
 	}
 	s.rows = append(s.rows, r)
@@ -261,16 +277,16 @@ func (s *scorer) share(k kind, r row, w uint32) uint16 {
 
 // compareRoughly bounds the similarities by the sketches. It fails for words that
 // may be one of a pair that one side writes as one, and where sketches can't tell.
-func (s *scorer) compareRoughly(sk *names.Sketch) (r row, ok bool) {
-	if sk.Letters() <= 3 {
+func (s *scorer) compareRoughly(w uint32) (r row, ok bool) {
+	sk := &s.st.sketches[w]
+	if s.sieve.MayHideJoin(sk) {
 		return r, false
 	}
-	for i := range s.sketches {
-		q := &s.sketches[i]
-		if i+1 < len(s.sketches) && sk.Letters() == q.Letters()+s.sketches[i+1].Letters() {
-			return r, false
+	for i := range s.query {
+		if !s.reaches[w].Meets(i) {
+			continue
 		}
-		most := q.AtMost(sk)
+		most := s.sieve.AtMost(i, sk)
 		if most == 1 {
 			return r, false
 		}
@@ -282,26 +298,10 @@ func (s *scorer) compareRoughly(sk *names.Sketch) (r row, ok bool) {
 func (s *scorer) compare(w uint32) row {
 	r := row{token: s.st.lexicon[w].Token, exact: true}
 	for i, q := range s.query {
-		v, _ := names.Similarity(q, r.token)
-		r.sims[i] = float32(v)
+		if s.reaches[w].Meets(i) {
+			v, _ := names.Similarity(q, r.token)
+			r.sims[i] = float32(v)
+		}
 	}
 	return r
-}
-
-// joins reports whether a word may be part of a pair of words that one side
-// writes as one.
-func (s *scorer) joins(t *names.Token) bool {
-	for i, q := range s.query {
-		if strings.HasPrefix(q.Text, t.Text) || strings.HasSuffix(q.Text, t.Text) {
-			return true
-		}
-		if i+1 == len(s.query) {
-			continue
-		}
-		next := s.query[i+1]
-		if len(t.Text) == len(q.Text)+len(next.Text) && strings.HasPrefix(t.Text, q.Text) || next.Prefix && len(q.Text) >= 3 && strings.HasPrefix(t.Text, q.Text[:3]) {
-			return true
-		}
-	}
-	return false
 }

@@ -82,7 +82,7 @@ func (x *Index) find(ctx context.Context, list []watchlist.Name, k int, least fl
 		for _, raws := range queryReadings(n, st.holds) {
 			tokens := make([]*names.Token, len(raws))
 			for k, r := range raws {
-				tokens[k] = st.token(r)
+				tokens[k] = st.findToken(r)
 			}
 			s.begin(i, tokens)
 			if err := s.run(ctx); err != nil {
@@ -359,9 +359,16 @@ func (s *searcher) list(part int, batch []looked) {
 		s.fetched += s.scorer.fetch(batch[i].words)
 	}
 	for _, b := range batch {
+		// What is not worth a score now never will be, since the floor only rises.
+		if !s.worth(s.scorer.sift(b.words)) {
+			continue
+		}
 		n := int32(len(s.waiting))
 		i := s.scorer.tuple(b.words, b.weak, false)
 		t := &s.scorer.tuples[i]
+		if !s.worth(t.bound) {
+			continue
+		}
 		if t.first == 0 {
 			s.scorer.order = append(s.scorer.order, i)
 		}

@@ -136,6 +136,15 @@ func (s *state) bearers(part int, f uint32) (seqs []uint32, names []uint16) {
 	return s.delta[f].seq[:], s.delta[f].name[:]
 }
 
+// countHolders counts the names in segments that hold a word, dead ones among them.
+func (s *state) countHolders(w uint32) (count int) {
+	for _, seg := range s.segments {
+		_, n := seg.holding(w)
+		count += n
+	}
+	return count
+}
+
 // borne reports whether anyone living bears form f of a part.
 func (s *state) borne(part int, f uint32) bool {
 	seqs, _ := s.bearers(part, f)

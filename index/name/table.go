@@ -2,6 +2,7 @@ package name
 
 import (
 	"slices"
+	"sync"
 
 	"vigie/watchlist"
 	"vigie/watchlist/names"
@@ -38,7 +39,7 @@ func (x *Index) SetTable(t *names.Table) {
 	st.lexicon, st.sketches, st.blocks = lexicon, sketches, slices.Clone(st.blocks)
 	for b := range stale {
 		changed := *st.blocks[b]
-		changed.families = familiesOf(lexicon, changed.first, changed.to)
+		changed.families, changed.pairings = familiesOf(lexicon, changed.first, changed.to), new(sync.Map)
 		st.blocks[b] = &changed
 	}
 	// A fold that is under way has read the old keys.

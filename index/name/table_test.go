@@ -125,3 +125,22 @@ func TestPreview(t *testing.T) {
 		t.Errorf("into another family: %+v %v", got, err)
 	}
 }
+
+// TestRememberedPairingsFollowTheTable: a common word that was searched before a change meets the spelling that its family has gained.
+func TestRememberedPairingsFollowTheTable(t *testing.T) {
+	x, l := newIndex(t), plainList{}
+	list := append(eval.Names(1, 200), "Omar Tchallovic")
+	list = append(list, slices.Repeat([]string{"Omar Diallo"}, leastCommon)...)
+	for i, full := range list {
+		l.put(entryOf(i, full))
+	}
+	if err := x.Rebuild(entriesOf(list), 1); err != nil {
+		t.Fatal(err)
+	}
+	for _, table := range []*names.Table{names.Shipped(), names.InForce(tableChanges()), names.Shipped()} {
+		x.SetTable(table)
+		for range 2 {
+			checkAlike(t, x, l, []watchlist.Name{{Full: "Omar Diallo"}})
+		}
+	}
+}

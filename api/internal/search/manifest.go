@@ -15,8 +15,6 @@ import (
 	"sync/atomic"
 	"time"
 
-	"golang.org/x/sync/errgroup"
-
 	"vigie/api/client"
 	"vigie/api/gen"
 	"vigie/api/internal/request"
@@ -209,12 +207,16 @@ func (r *screening) earlyFailure() error {
 func (r *screening) screenPart(ctx context.Context) []client.ManifestTraveller {
 	searches := make([]travellerSearch, min(PartSize, len(r.persons)-r.next))
 	// One search per core keeps the node busy, and leaves seats to the desks.
-	var searchers errgroup.Group
-	searchers.SetLimit(runtime.GOMAXPROCS(0))
-	for i := range searches {
-		searchers.Go(func() error { searches[i] = r.search(ctx, &r.persons[r.next+i]); return nil })
+	var searchers sync.WaitGroup
+	var taken atomic.Int64
+	for range runtime.GOMAXPROCS(0) {
+		searchers.Go(func() {
+			for i := int(taken.Add(1)) - 1; i < len(searches); i = int(taken.Add(1)) - 1 {
+				searches[i] = r.search(ctx, &r.persons[r.next+i])
+			}
+		})
 	}
-	_ = searchers.Wait() // Each search keeps its own error.
+	searchers.Wait()
 	// Events that are appended at the same time share a sync of the audit log.
 	var auditors sync.WaitGroup
 	for i := range searches {
