@@ -14055,12 +14055,11 @@ type ClientInterface interface {
 	// punctuation don't matter. A query has at most 16 words or phrases. An asterisk can only end
 	// a prefix that has at least three letters and matches at most 1,000 words.
 	//
-	// The first search by text after a node's start builds its text index, and waits up to 50 seconds.
-	// After that the answer is `text_index_building`, and `GET /v1/cluster` shows the progress. `text_index`
+	// The first search by text after a node's start builds its text index, and waits while that advances.
+	// After 50 seconds without progress, which `GET /v1/cluster` shows, the answer is `text_index_building`. `text_index`
 	// in the answer is the raft index that the search saw: at least `min_index`, and all that was
 	// committed before unless `consistency` is `local`. Even then a search by text waits for the
-	// entries that this node stores, and is answered with `text_index_building` if that takes too
-	// long, as after a large import.
+	// entries that this node stores, as after a large import.
 	//
 	// Takes any type of body and a specified content type.
 	//
@@ -14084,12 +14083,11 @@ type ClientInterface interface {
 	// punctuation don't matter. A query has at most 16 words or phrases. An asterisk can only end
 	// a prefix that has at least three letters and matches at most 1,000 words.
 	//
-	// The first search by text after a node's start builds its text index, and waits up to 50 seconds.
-	// After that the answer is `text_index_building`, and `GET /v1/cluster` shows the progress. `text_index`
+	// The first search by text after a node's start builds its text index, and waits while that advances.
+	// After 50 seconds without progress, which `GET /v1/cluster` shows, the answer is `text_index_building`. `text_index`
 	// in the answer is the raft index that the search saw: at least `min_index`, and all that was
 	// committed before unless `consistency` is `local`. Even then a search by text waits for the
-	// entries that this node stores, and is answered with `text_index_building` if that takes too
-	// long, as after a large import.
+	// entries that this node stores, as after a large import.
 	//
 	// Takes a body of the `application/json` content type.
 	//
@@ -18705,12 +18703,11 @@ func (c *Raw) CreateEntry(ctx context.Context, params *CreateEntryParams, body C
 // punctuation don't matter. A query has at most 16 words or phrases. An asterisk can only end
 // a prefix that has at least three letters and matches at most 1,000 words.
 //
-// The first search by text after a node's start builds its text index, and waits up to 50 seconds.
-// After that the answer is `text_index_building`, and `GET /v1/cluster` shows the progress. `text_index`
+// The first search by text after a node's start builds its text index, and waits while that advances.
+// After 50 seconds without progress, which `GET /v1/cluster` shows, the answer is `text_index_building`. `text_index`
 // in the answer is the raft index that the search saw: at least `min_index`, and all that was
 // committed before unless `consistency` is `local`. Even then a search by text waits for the
-// entries that this node stores, and is answered with `text_index_building` if that takes too
-// long, as after a large import.
+// entries that this node stores, as after a large import.
 //
 // Takes any type of body and a specified content type.
 //
@@ -18744,12 +18741,11 @@ func (c *Raw) SearchEntriesWithBody(ctx context.Context, params *SearchEntriesPa
 // punctuation don't matter. A query has at most 16 words or phrases. An asterisk can only end
 // a prefix that has at least three letters and matches at most 1,000 words.
 //
-// The first search by text after a node's start builds its text index, and waits up to 50 seconds.
-// After that the answer is `text_index_building`, and `GET /v1/cluster` shows the progress. `text_index`
+// The first search by text after a node's start builds its text index, and waits while that advances.
+// After 50 seconds without progress, which `GET /v1/cluster` shows, the answer is `text_index_building`. `text_index`
 // in the answer is the raft index that the search saw: at least `min_index`, and all that was
 // committed before unless `consistency` is `local`. Even then a search by text waits for the
-// entries that this node stores, and is answered with `text_index_building` if that takes too
-// long, as after a large import.
+// entries that this node stores, as after a large import.
 //
 // Takes a body of the `application/json` content type.
 //

@@ -3,12 +3,12 @@ package text
 import (
 	"errors"
 	"fmt"
+	"strings"
 
 	"github.com/blevesearch/bleve/v2"
-	"github.com/blevesearch/bleve/v2/analysis/analyzer/custom"
-	"github.com/blevesearch/bleve/v2/analysis/analyzer/keyword"
+	"github.com/blevesearch/bleve/v2/document"
 	"github.com/blevesearch/bleve/v2/index/scorch"
-	"github.com/blevesearch/bleve/v2/mapping"
+	index "github.com/blevesearch/bleve_index_api"
 
 	"vigie/watchlist"
 )
@@ -25,43 +25,38 @@ func guard(err *error) {
 	}
 }
 
-// words is the name of the analyser of folded text.
-const words = "words"
+// analysedField is a field whose words are counted already. Nothing changes it any more, so documents can share it.
+type analysedField struct{ *document.TextField }
 
-// allFields is bleve's field of all others.
-const allFields = "_all"
+// Analyze implements document.Field.
+func (analysedField) Analyze() {}
 
-// newMapping says how contents are indexed: words and places, nothing stored.
-func newMapping() (*mapping.IndexMappingImpl, error) {
-	m := bleve.NewIndexMapping()
-	if registerSpaced() != nil || m.AddCustomAnalyzer(words, map[string]any{"type": custom.Name, "tokenizer": spaced}) != nil {
-		return nil, errBleve
+// sharedFields holds the fields of one batch by their name and text. Most fields are the same in most entries of a list.
+type sharedFields map[[2]string]document.Field
+
+// makeDocument gives contents to bleve: words and their places, nothing stored. Each word is indexed once, in its own field. Bleve's
+// field of all others would double the work and the memory.
+func (shared sharedFields) makeDocument(id watchlist.EntryID, c contents) *document.Document {
+	doc := document.NewDocument(string(id))
+	doc.Fields = make([]document.Field, 0, len(c)+1) // Bleve adds the id.
+	for name, texts := range c {
+		text := strings.Join(texts, " "+textBreak+" ")
+		field := shared[[2]string{name, text}]
+		if field == nil {
+			made := document.NewTextFieldCustom(name, nil, []byte(text), index.IndexField|index.IncludeTermVectors, tokenizer{})
+			made.Analyze()
+			field = analysedField{made}
+			shared[[2]string{name, text}] = field
+		}
+		doc.AddField(field)
 	}
-	doc := bleve.NewDocumentStaticMapping()
-	for _, name := range Fields() {
-		f := bleve.NewTextFieldMapping()
-		f.Analyzer, f.Store, f.DocValues, f.IncludeTermVectors = words, false, false, true
-		f.IncludeInAll = name != fieldStatus && name != fieldAction
-		doc.AddFieldMappingsAt(name, f)
-	}
-	for _, name := range []string{filterStatus, filterCategory} {
-		f := bleve.NewTextFieldMapping()
-		f.Analyzer, f.Store, f.DocValues, f.IncludeTermVectors, f.IncludeInAll = keyword.Name, false, false, false, false
-		doc.AddFieldMappingsAt(name, f)
-	}
-	m.DefaultMapping, m.DefaultAnalyzer = doc, words
-	m.StoreDynamic, m.IndexDynamic, m.DocValuesDynamic = false, false, false
-	return m, nil
+	return doc
 }
 
 // newBleve makes an empty index in memory: scorch with no path writes no file.
 func newBleve() (ix bleve.Index, err error) {
 	defer guard(&err)
-	m, err := newMapping()
-	if err != nil {
-		return nil, err
-	}
-	if ix, err = bleve.NewUsing("", m, scorch.Name, scorch.Name, nil); err != nil {
+	if ix, err = bleve.NewUsing("", bleve.NewIndexMapping(), scorch.Name, scorch.Name, nil); err != nil {
 		return nil, errBleve
 	}
 	return ix, nil
@@ -73,9 +68,9 @@ func write(ix bleve.Index, put map[watchlist.EntryID]contents, remove []watchlis
 	if len(put)+len(remove) == 0 {
 		return nil
 	}
-	b := ix.NewBatch()
+	b, shared := ix.NewBatch(), sharedFields{}
 	for id, c := range put {
-		if err := b.Index(string(id), map[string]any(c)); err != nil {
+		if err := b.IndexAdvanced(shared.makeDocument(id, c)); err != nil {
 			return errBleve
 		}
 	}

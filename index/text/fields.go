@@ -32,11 +32,8 @@ const (
 	fieldStatus = "status"
 )
 
-// Two more fields hold one word each, for filters.
-const (
-	filterStatus   = "_status"
-	filterCategory = "_category"
-)
+// allFields is the field of a word for which the query names none.
+const allFields = "_all"
 
 // weights of the fields in the order of answers: where a word is looked for most.
 // Chosen, not measured.
@@ -62,11 +59,14 @@ func Fields() []string {
 }
 
 // contents is what is indexed of an entry: folded texts by field.
-type contents map[string]any
+type contents map[string][]string
+
+// usualFields is how many fields an entry from an office's list fills.
+const usualFields = 14
 
 // contentsOf gives what is indexed of an entry. Photos and templates are not.
 func contentsOf(e *watchlist.Entry) contents {
-	texts := map[string][]string{}
+	texts := make(contents, usualFields)
 	add := func(field string, values ...string) {
 		for _, v := range values {
 			if words := fold(v); len(words) > 0 {
@@ -76,8 +76,11 @@ func contentsOf(e *watchlist.Entry) contents {
 	}
 	// number adds a number as it is written and without its separators.
 	number := func(field, v string) {
-		add(field, v)
-		if words := fold(v); len(words) > 1 {
+		words := fold(v)
+		if len(words) > 0 {
+			texts[field] = append(texts[field], strings.Join(words, " "))
+		}
+		if len(words) > 1 {
 			texts[field] = append(texts[field], joined(words))
 		}
 	}
@@ -125,11 +128,7 @@ func contentsOf(e *watchlist.Entry) contents {
 	add(fieldID, string(e.ID))
 	add(fieldAction, string(e.Action))
 	add(fieldStatus, string(e.Status))
-	out := contents{filterStatus: string(e.Status), filterCategory: string(e.Category)}
-	for f, t := range texts {
-		out[f] = t
-	}
-	return out
+	return texts
 }
 
 // latin reports whether all letters of a name are Latin.

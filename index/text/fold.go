@@ -21,6 +21,13 @@ const maxWord = 64
 // fold gives the words of a text: lower case, without accents, split at everything
 // that is neither letter nor digit, apostrophes and hyphens among it.
 func fold(s string) []string {
+	if isASCII(s) {
+		words := strings.FieldsFunc(strings.ToLower(s), func(r rune) bool { return !unicode.IsLetter(r) && !unicode.IsDigit(r) })
+		for i, word := range words {
+			words[i] = word[:min(len(word), maxWord)]
+		}
+		return words
+	}
 	var words []string
 	var b strings.Builder
 	end := func() {
@@ -46,6 +53,10 @@ func fold(s string) []string {
 	}
 	end()
 	return words
+}
+
+func isASCII(s string) bool {
+	return !strings.ContainsFunc(s, func(r rune) bool { return r > unicode.MaxASCII })
 }
 
 // joined gives a text as one word, as numbers are written without separators.

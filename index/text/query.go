@@ -157,50 +157,72 @@ func isFieldName(s string) bool {
 	return !strings.ContainsFunc(s, func(r rune) bool { return (r|0x20) < 'a' || (r|0x20) > 'z' })
 }
 
-// query gives bleve's query: all clauses, none of those left out, and the filters.
-func (p *parsed) query(q watchlist.TextQuery) query.Query {
+// query gives bleve's query: all clauses, none of those left out, and the filters. held are the fields that the index holds.
+func (p *parsed) query(q watchlist.TextQuery, held []string) query.Query {
 	b := bleve.NewBooleanQuery()
 	for _, c := range p.clauses {
 		if c.not {
-			b.AddMustNot(c.query())
+			b.AddMustNot(c.query(held))
 		} else {
-			b.AddMust(c.query())
+			b.AddMust(c.query(held))
 		}
 	}
-	for field, value := range map[string]string{filterStatus: string(q.Status), filterCategory: string(q.Category)} {
-		if value != "" {
-			b.AddMust(in(field, bleve.NewTermQuery(value)))
+	var filters []query.Query
+	for field, value := range map[string]string{fieldStatus: string(q.Status), fieldCategory: string(q.Category)} {
+		for _, word := range fold(value) {
+			filters = append(filters, in(field, bleve.NewTermQuery(word)))
 		}
+	}
+	if len(filters) > 0 {
+		b.AddFilter(bleve.NewConjunctionQuery(filters...)) // A filter adds no places, so it counts for nothing in the order.
 	}
 	return b
 }
 
+// listFields returns the fields in which a clause is looked for, of those that an index holds.
+func (c clause) listFields(held []string) []string {
+	if c.field != allFields {
+		return []string{c.field}
+	}
+	return slices.DeleteFunc(slices.Clone(held), func(f string) bool { return weights[f] == 0 || f == fieldStatus || f == fieldAction })
+}
+
 // query gives a clause as bleve's query.
-func (c clause) query() query.Query {
-	last := c.words[len(c.words)-1]
-	if len(c.words) == 1 {
-		switch k := typos(last); {
-		case c.prefix:
-			return in(c.field, bleve.NewPrefixQuery(last))
-		case c.not || c.quoted || k == 0:
-			return in(c.field, bleve.NewTermQuery(last))
-		default:
-			f := bleve.NewFuzzyQuery(last)
-			f.SetFuzziness(k)
-			return in(c.field, f)
+func (c clause) query(held []string) query.Query {
+	find := func(words []string, isPrefix bool, typos int) query.Query {
+		anywhere := bleve.NewDisjunctionQuery()
+		for _, field := range c.listFields(held) {
+			anywhere.AddQuery(queryField(field, words, isPrefix, typos))
 		}
+		return anywhere
 	}
-	one := joined(c.words)
-	if !c.prefix {
-		return bleve.NewDisjunctionQuery(bleve.NewPhraseQuery(c.words, c.field), in(c.field, bleve.NewTermQuery(one)))
+	end := len(c.words) - 1
+	one := []string{joined(c.words)}
+	switch {
+	case end == 0 && (c.not || c.quoted || c.prefix):
+		return find(c.words, c.prefix, 0)
+	case end == 0:
+		return find(c.words, false, typos(c.words[0]))
+	case !c.prefix:
+		return bleve.NewDisjunctionQuery(find(c.words, false, 0), find(one, false, 0))
 	}
-	all := bleve.NewConjunctionQuery(in(c.field, bleve.NewPrefixQuery(last)))
-	if before := c.words[:len(c.words)-1]; len(before) == 1 {
-		all.AddQuery(in(c.field, bleve.NewTermQuery(before[0])))
-	} else {
-		all.AddQuery(bleve.NewPhraseQuery(before, c.field))
+	apart := bleve.NewConjunctionQuery(find(c.words[end:], true, 0), find(c.words[:end], false, 0))
+	return bleve.NewDisjunctionQuery(apart, find(one, true, 0))
+}
+
+// queryField looks in one field for a phrase, for a beginning, or for a word with so many wrong letters.
+func queryField(field string, words []string, isPrefix bool, typos int) query.Query {
+	switch {
+	case len(words) > 1:
+		return bleve.NewPhraseQuery(words, field)
+	case isPrefix:
+		return in(field, bleve.NewPrefixQuery(words[0]))
+	case typos == 0:
+		return in(field, bleve.NewTermQuery(words[0]))
 	}
-	return bleve.NewDisjunctionQuery(all, in(c.field, bleve.NewPrefixQuery(one)))
+	fuzzy := bleve.NewFuzzyQuery(words[0])
+	fuzzy.SetFuzziness(typos)
+	return in(field, fuzzy)
 }
 
 // in sets the field of a query.

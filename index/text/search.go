@@ -59,11 +59,6 @@ func (v *view) search(ctx context.Context, p *parsed, q watchlist.TextQuery) (wa
 	all := map[watchlist.EntryID]found{}
 	total := 0
 	for _, part := range []bleve.Index{v.big, v.small} {
-		for _, c := range p.clauses {
-			if err := c.bounded(part); err != nil {
-				return watchlist.TextResult{}, err
-			}
-		}
 		res, err := searchAll(ctx, part, p, q)
 		if err != nil {
 			return watchlist.TextResult{}, err
@@ -88,45 +83,59 @@ func (v *view) search(ctx context.Context, p *parsed, q watchlist.TextQuery) (wa
 }
 
 // bounded refuses a beginning that too many words of a part have.
-func (c clause) bounded(part bleve.Index) (err error) {
-	defer guard(&err)
+func (c clause) bounded(part bleve.Index, held []string) error {
 	if !c.prefix {
 		return nil
 	}
 	for _, beginning := range slices.Compact([]string{c.words[len(c.words)-1], joined(c.words)}) {
-		dict, err := part.FieldDictPrefix(c.field, []byte(beginning))
-		if errors.Is(err, bleve.ErrorIndexClosed) {
-			return bleve.ErrorIndexClosed
-		} else if err != nil {
-			return errBleve
-		}
-		n := 0
-		for n <= maxTerms {
-			if d, err := dict.Next(); err != nil || d == nil {
-				break
+		words := map[string]bool{}
+		for _, field := range c.listFields(held) {
+			dict, err := part.FieldDictPrefix(field, []byte(beginning))
+			if err != nil {
+				return hideError(err)
 			}
-			n++
+			for d, err := dict.Next(); err == nil && d != nil && len(words) <= maxTerms; d, err = dict.Next() {
+				words[d.Term] = true
+			}
+			if dict.Close() != nil {
+				return errBleve
+			}
 		}
-		if dict.Close() != nil {
-			return errBleve
-		}
-		if n > maxTerms {
+		if len(words) > maxTerms {
 			return wrong("too_broad", "more than 1,000 words begin so: write more of the word")
 		}
 	}
 	return nil
 }
 
+// hideError keeps of an error of bleve only whether the part was closed.
+func hideError(err error) error {
+	if errors.Is(err, bleve.ErrorIndexClosed) {
+		return bleve.ErrorIndexClosed
+	}
+	return errBleve
+}
+
 // searchAll asks one part for its best maxLooked entries, and then for as many more as the query takes. Those come without the places
 // of their words, which cost most, and so rank last.
-func searchAll(ctx context.Context, part bleve.Index, p *parsed, q watchlist.TextQuery) (*bleve.SearchResult, error) {
-	req := bleve.NewSearchRequestOptions(p.query(q), maxLooked, 0, false)
+func searchAll(ctx context.Context, part bleve.Index, p *parsed, q watchlist.TextQuery) (_ *bleve.SearchResult, err error) {
+	defer guard(&err)
+	held, err := part.Fields()
+	if err != nil {
+		return nil, hideError(err)
+	}
+	for _, c := range p.clauses {
+		if err := c.bounded(part, held); err != nil {
+			return nil, err
+		}
+	}
+	req := bleve.NewSearchRequestOptions(p.query(q, held), maxLooked, 0, false)
 	req.IncludeLocations = true
 	best, err := searchPart(ctx, part, req)
 	if err != nil || min(int(best.Total), q.K) <= maxLooked {
 		return best, err
 	}
-	all, err := searchPart(ctx, part, bleve.NewSearchRequestOptions(p.query(q), q.K, 0, false))
+	all, err := searchPart(ctx, part, bleve.NewSearchRequestOptions(p.query(q, held), q.K, 0, false))
 	if err != nil {
 		return nil, err
 	}
@@ -141,17 +150,14 @@ func searchAll(ctx context.Context, part bleve.Index, p *parsed, q watchlist.Tex
 }
 
 // searchPart asks one part.
-func searchPart(ctx context.Context, part bleve.Index, req *bleve.SearchRequest) (res *bleve.SearchResult, err error) {
-	defer guard(&err)
+func searchPart(ctx context.Context, part bleve.Index, req *bleve.SearchRequest) (*bleve.SearchResult, error) {
 	req.SortBy([]string{"-_score", "_id"})
-	res, err = part.SearchInContext(ctx, req)
+	res, err := part.SearchInContext(ctx, req)
 	switch {
 	case ctx.Err() != nil:
 		return nil, fmt.Errorf("text search: %w", ctx.Err())
-	case errors.Is(err, bleve.ErrorIndexClosed):
-		return nil, bleve.ErrorIndexClosed
 	case err != nil || res.Status != nil && res.Status.Failed > 0:
-		return nil, errBleve
+		return nil, hideError(err)
 	}
 	return res, nil
 }
@@ -164,9 +170,6 @@ func (p *parsed) rank(id watchlist.EntryID, locations search.FieldTermLocationMa
 	best := map[string]int{}
 	for field, terms := range locations {
 		w := weights[field]
-		if w == 0 {
-			continue // a filter
-		}
 		f.fields = append(f.fields, field)
 		for term := range terms {
 			if p.exact[term] {

@@ -3,20 +3,23 @@ package text
 import (
 	"testing"
 
-	"github.com/blevesearch/bleve/v2/analysis/tokenizer/whitespace"
-	known "github.com/blevesearch/bleve/v2/registry"
-	"github.com/google/go-cmp/cmp"
+	"vigie/index/indextest"
+	"vigie/internal/testkit"
+	"vigie/watchlist"
 )
 
-// TestTokenizer: words are those of bleve's own tokenizer.
-func TestTokenizer(t *testing.T) {
-	theirs, err := whitespace.TokenizerConstructor(nil, known.NewCache())
-	if err != nil {
+func TestPhraseStaysWithinOneText(t *testing.T) {
+	e := indextest.Entry(1, 1)
+	e.Caveats, e.Facts = []string{"rouge vert", "bleu jaune"}, "noir blanc"
+	c := testCore(t)
+	if err := c.Rebuild(testkit.Yield([]*watchlist.Entry{e}), 1); err != nil {
 		t.Fatal(err)
 	}
-	for _, s := range []string{"", " ", "a", "a b", "  deux  mots\t\n", "é\u00a0ï\u2003日本 x", "cut\xffhere too", "\xff", "a \ufffd b", "end "} {
-		if d := cmp.Diff(theirs.Tokenize([]byte(s)), tokenizer{}.Tokenize([]byte(s))); d != "" {
-			t.Errorf("%q (-bleve +ours):\n%s", s, d)
+	for text, want := range map[string]int{
+		`"rouge vert"`: 1, `caveat:"bleu jaune"`: 1, `vert bleu noir`: 1, `"vert bleu"`: 0, `"rouge blanc"`: 0, `facts:"rouge vert"`: 0,
+	} {
+		if got := searched(t, c, watchlist.TextQuery{Text: text}); len(got) != want {
+			t.Errorf("%s finds %d entries, want %d", text, len(got), want)
 		}
 	}
 }

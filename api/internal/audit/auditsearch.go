@@ -187,7 +187,7 @@ func (h *Handler) findEntries(ctx context.Context, v access.Visibility, sought s
 	if len(words) == 0 || len(words) > maxEntryWords {
 		return nil, unreadable
 	}
-	if err := h.AwaitTexts(ctx, request.FirstBuildPatience*h.ReadTimeout); err != nil {
+	if err := h.AwaitTexts(ctx); err != nil {
 		return nil, err
 	}
 	for _, text := range []string{`case:"` + sought + `"`, `name:"` + strings.Join(words, `" name:"`) + `"`} {

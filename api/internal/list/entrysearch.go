@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"context"
 	"errors"
-	"regexp"
 	"slices"
 	"strings"
 	"time"
@@ -13,6 +12,7 @@ import (
 	"vigie/api/gen"
 	"vigie/api/internal/request"
 	"vigie/index/listing"
+	"vigie/internal/lazyregexp"
 	"vigie/watchlist"
 	"vigie/watchlist/cell"
 	"vigie/watchlist/sharing"
@@ -89,14 +89,14 @@ func (s *entrySearch) find(ctx context.Context, name, text, words string) error 
 	if name != "" {
 		return s.Scheduler.Run(ctx, request.PaperSearches, func() error { return s.findNames(ctx, name, 0) })
 	}
-	if isPlain(words) && errors.Is(s.AwaitTexts(ctx, s.chooseShortWait()), watchlist.ErrTextBuilding) {
+	if isPlain(words) && errors.Is(s.AwaitTextsWithin(ctx, s.chooseShortWait()), watchlist.ErrTextBuilding) {
 		// Names and cases need not wait. But an answer that the filters leave empty would be taken for "no entry".
 		hasAnswer, err := s.findWithoutIndex(ctx, words)
 		if err != nil || hasAnswer {
 			return err
 		}
 	}
-	if err := s.AwaitTexts(ctx, request.FirstBuildPatience*s.ReadTimeout); err != nil {
+	if err := s.AwaitTexts(ctx); err != nil {
 		return err
 	}
 	return s.Scheduler.Run(ctx, request.PaperSearches, func() error {
@@ -184,7 +184,7 @@ func (s *entrySearch) findWords(ctx context.Context, words string) error {
 	return s.findNames(ctx, words, otherSpelling)
 }
 
-var typedDate = regexp.MustCompile(`\b\d{1,2}(?:[/.-]\d{1,2}[/.-]|(?:er)? (?:de )?\pL+\.? (?:de )?)\d{2,4}\b`)
+var typedDate = lazyregexp.New(`\b\d{1,2}(?:[/.-]\d{1,2}[/.-]|(?:er)? (?:de )?\pL+\.? (?:de )?)\d{2,4}\b`)
 
 // writeDates returns words with their dates as the text index has them.
 func writeDates(words string, dates cell.Dates) string {

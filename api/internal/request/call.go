@@ -50,6 +50,8 @@ type Call struct {
 	IsBackground bool
 	// address is the client's IP address. IP is what limits go by: the same, or its IPv6 network.
 	address, IP string
+	// SetWriteDeadline is that of http.ResponseController.
+	SetWriteDeadline func(time.Time) error
 	// ReadCookie is http.Request.Cookie.
 	ReadCookie func(name string) (*http.Cookie, error)
 	// Event is the audit event as far as it is known; the handler fills in what it alone knows.

@@ -46,6 +46,7 @@ func (pl *Pipeline) observe(next echo.HandlerFunc) echo.HandlerFunc {
 		op := pl.Operations[RouteKey(ec.Request().Method, ec.Path())]
 		c := newCall(op, ec.RealIP())
 		c.ReadCookie = ec.Request().Cookie
+		c.SetWriteDeadline = http.NewResponseController(ec.Response()).SetWriteDeadline
 		ctx := WithCall(ec.Request().Context(), c)
 		ec.SetRequest(ec.Request().WithContext(ctx))
 		setSecurityHeaders(ec.Response().Header(), c.Trace)
