@@ -7,10 +7,10 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"regexp"
 	"slices"
 	"strings"
 
+	"vigie/internal/lazyregexp"
 	"vigie/watchlist"
 )
 
@@ -143,7 +143,7 @@ type RecipeOutput struct {
 	Normalise string `json:"normalise"`
 }
 
-var recipeID = regexp.MustCompile(`^[a-z0-9][a-z0-9._-]{0,39}(/[a-z0-9][a-z0-9._-]{0,39})?$`)
+var recipeID = lazyregexp.New(`^[a-z0-9][a-z0-9._-]{0,39}(/[a-z0-9][a-z0-9._-]{0,39})?$`)
 
 // ParseRecipe reads a recipe and checks every field. Unknown fields and anything
 // after the recipe are errors.
@@ -227,7 +227,7 @@ func (r Recipe) Check() error {
 	return nil
 }
 
-var digestRE = regexp.MustCompile(`^[0-9a-f]{64}$`)
+var digestRE = lazyregexp.New(`^[0-9a-f]{64}$`)
 
 func plainName(s string) bool {
 	return s != "" && len(s) <= 200 && s != "." && s != ".." && !strings.ContainsAny(s, "/\\\x00")

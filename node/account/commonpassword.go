@@ -1,8 +1,9 @@
 package account
 
 import (
+	"compress/gzip"
 	_ "embed"
-	"maps"
+	"io"
 	"math"
 	"regexp"
 	"slices"
@@ -10,20 +11,23 @@ import (
 	"sync"
 	"unicode"
 
-	"github.com/ccojocar/zxcvbn-go/match"
-	"github.com/ccojocar/zxcvbn-go/scoring"
-	"github.com/trustelem/zxcvbn/frequency"
 	"golang.org/x/text/unicode/norm"
 )
 
-// Passwords are judged by the lists and the scoring of zxcvbn (Wheeler, USENIX Security 2016). One port has the newer lists, and
-// the other the scoring. Their matchers are not used: they index all lists at the start of every command, and know no French keyboard.
+// Passwords are judged by the lists and the scoring of zxcvbn (Wheeler, USENIX Security 2016). Its ports to Go are not used:
+// they build their tables at the start of every command, and know no French keyboard.
 const (
 	// minPasswordBits stands for about 10^8 guesses, from which the paper's scale calls a password safely unguessable.
 	minPasswordBits = 27
 	// maxJudged is how many bytes of a password are judged, which bounds the work.
 	maxJudged = 100
 )
+
+// packedLists holds zxcvbn's six lists, each with the commonest word first and an empty line after it. packaging/zxcvbn.copyright
+// gives their source.
+//
+//go:embed zxcvbnwords.txt.gz
+var packedLists string
 
 // regionalWords is a model-written list of what people here would try first, since zxcvbn's lists are English.
 //
@@ -45,11 +49,17 @@ var (
 
 // loadWordRanks returns the best place of each word in any list, from 1.
 var loadWordRanks = sync.OnceValue(func() map[string]int {
-	lists := slices.Collect(maps.Values(frequency.FrequencyLists))
-	lists = append(lists, strings.Fields(regionalWords))
+	var lists []byte
+	unpacked, err := gzip.NewReader(strings.NewReader(packedLists))
+	if err == nil {
+		lists, err = io.ReadAll(unpacked)
+	}
+	if err != nil {
+		panic("account: the embedded lists of common words are broken: " + err.Error()) // A test reads them.
+	}
 	ranks := map[string]int{}
-	for _, list := range lists {
-		for i, word := range list {
+	for _, list := range append(strings.Split(string(lists), "\n\n"), regionalWords) {
+		for i, word := range strings.Fields(list) {
 			if rank, isKnown := ranks[word]; !isKnown || i < rank {
 				ranks[word] = i + 1
 			}
@@ -63,15 +73,32 @@ func isCommonPassword(password string) bool {
 	letters := []rune(norm.NFD.String(strings.ToLower(password)))
 	text := string(slices.DeleteFunc(letters, unicode.IsMark))
 	text = text[:min(len(text), maxJudged)]
-	var parts []match.Match
-	for from := range len(text) {
-		for to := from + 1; to <= len(text); to++ {
+	// bits[n] is the least entropy of the first n bytes. Each is either guessed by brute force or ends a common part.
+	bits, perByte := make([]float64, len(text)+1), math.Log2(countAlphabet(text))
+	for to := 1; to <= len(text); to++ {
+		bits[to] = bits[to-1] + perByte
+		for from := range to {
 			if guesses := countGuesses(text, from, to); guesses > 0 {
-				parts = append(parts, match.Match{Pattern: "common", I: from, J: to - 1, Entropy: math.Log2(float64(guesses))})
+				bits[to] = min(bits[to], bits[from]+math.Log2(float64(guesses)))
 			}
 		}
 	}
-	return scoring.MinimumEntropyMatchSequence(text, parts).Entropy < minPasswordBits
+	return bits[len(text)] < minPasswordBits
+}
+
+// countAlphabet returns how many characters a search by brute force must try in each place of a text in lower case.
+func countAlphabet(text string) (size float64) {
+	const letters, digits, symbols = 26, 10, 33
+	if strings.ContainsFunc(text, unicode.IsLower) {
+		size += letters
+	}
+	if strings.ContainsFunc(text, unicode.IsDigit) {
+		size += digits
+	}
+	if strings.ContainsFunc(text, func(r rune) bool { return !unicode.IsLower(r) && !unicode.IsDigit(r) }) {
+		size += symbols
+	}
+	return size
 }
 
 // countGuesses estimates how many guesses find text[from:to], or returns 0 if that part follows no pattern.

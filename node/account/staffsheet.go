@@ -6,13 +6,13 @@ import (
 	"encoding/hex"
 	"errors"
 	"fmt"
-	"regexp"
 	"slices"
 	"strings"
 	"unicode/utf8"
 
 	"golang.org/x/text/unicode/norm"
 
+	"vigie/internal/lazyregexp"
 	"vigie/watchlist"
 	"vigie/watchlist/cell"
 	"vigie/watchlist/plaintext"
@@ -149,7 +149,7 @@ func (s *StaffSheet) reportCell(line int, f field, code string) {
 }
 
 // roundedNumber matches what a spreadsheet makes of a long staff number.
-var roundedNumber = regexp.MustCompile(`^[0-9.]+e\+[0-9]+$`)
+var roundedNumber = lazyregexp.New(`^[0-9.]+e\+[0-9]+$`)
 
 func (s *StaffSheet) readRow(row *sheet.Row) {
 	before := len(s.Problems)

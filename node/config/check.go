@@ -4,22 +4,22 @@ import (
 	"net"
 	"net/netip"
 	"net/url"
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
 	"time"
 
 	"vigie/cluster/store/seal"
+	"vigie/internal/lazyregexp"
 )
 
 // finding is one broken rule, identified by the dotted path of its key.
 type finding struct{ path, detail string }
 
 var (
-	countryRE = regexp.MustCompile(`^[A-Z]{3}$`)
-	digestRE  = regexp.MustCompile(`^[0-9a-f]{64}$`)
-	nameRE    = regexp.MustCompile(`^[A-Za-z0-9][A-Za-z0-9._-]{0,62}$`)
+	countryRE = lazyregexp.New(`^[A-Z]{3}$`)
+	digestRE  = lazyregexp.New(`^[0-9a-f]{64}$`)
+	nameRE    = lazyregexp.New(`^[A-Za-z0-9][A-Za-z0-9._-]{0,62}$`)
 )
 
 // check applies every rule to a resolved configuration.

@@ -8,7 +8,6 @@ import (
 	"os"
 	"path/filepath"
 	"reflect"
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -17,6 +16,7 @@ import (
 
 	"vigie/cluster/store/seal"
 	"vigie/internal/hint"
+	"vigie/internal/lazyregexp"
 	"vigie/watchlist/sheet"
 )
 
@@ -137,9 +137,9 @@ func (c *Config) noteStated(file []byte) {
 }
 
 var (
-	lineRE    = regexp.MustCompile(`^(?:yaml: )?line (\d+): (.*)$`)
-	unknownRE = regexp.MustCompile(`^field (\S+) not found in type config\.(\w+)$`)
-	typeRE    = regexp.MustCompile("^cannot unmarshal !!(\\w+) `.*` into (\\S+)$")
+	lineRE    = lazyregexp.New(`^(?:yaml: )?line (\d+): (.*)$`)
+	unknownRE = lazyregexp.New(`^field (\S+) not found in type config\.(\w+)$`)
+	typeRE    = lazyregexp.New("^cannot unmarshal !!(\\w+) `.*` into (\\S+)$")
 )
 
 // decodeProblems converts the YAML package's errors into Problems.

@@ -8,11 +8,11 @@ import (
 	"log/slog"
 	"os"
 	"path/filepath"
-	"regexp"
 	"slices"
 	"strconv"
 	"sync/atomic"
 
+	"vigie/internal/lazyregexp"
 	"vigie/models"
 	"vigie/watchlist"
 )
@@ -21,7 +21,7 @@ import (
 const maxArchives = 4
 
 // archiveRE matches the name of an archive's folder: the last raft index that the space served, and its version.
-var archiveRE = regexp.MustCompile(`^past-([0-9]{1,20})-([a-z0-9][a-z0-9-]{0,63})$`)
+var archiveRE = lazyregexp.New(`^past-([0-9]{1,20})-([a-z0-9][a-z0-9-]{0,63})$`)
 
 // archive names the files of a replaced space, which served up to the raft index until.
 type archive struct {

@@ -116,7 +116,7 @@ func isRemark(text string) bool {
 
 func readDocument(text string) (watchlist.Document, *Error) {
 	if at := strings.IndexAny(text, "0123456789"); at > len("sid ") && text[at-1] == ' ' {
-		if DocumentTypes.byPhrase[strings.TrimSuffix(key(text[:at]), " n")] == "other" { // docnum knows no such labels
+		if DocumentTypes.loadPhrases()[strings.TrimSuffix(key(text[:at]), " n")] == "other" { // docnum knows no such labels
 			d, err := readDocument(text[at:])
 			d.Type = "other"
 			return d, err

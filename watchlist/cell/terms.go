@@ -3,26 +3,33 @@ package cell
 import (
 	"slices"
 	"strings"
+	"sync"
 
 	"vigie/watchlist"
 )
 
 // Terms is a closed set of values with the phrases that people write for each.
 type Terms[T ~string] struct {
-	byPhrase map[string]T
-	unknown  *Error
+	// loadPhrases returns the value of each phrase. It folds the phrases at its first call.
+	loadPhrases func() map[string]T
+	unknown     *Error
 	// readWording reads a text that is none of the phrases, or is nil. It returns "" unless it is sure.
 	readWording func(text string, byPhrase map[string]T) T
 }
 
 // newTerms takes the phrases of each value, separated by commas. The value itself is one of its phrases.
 func newTerms[T ~string](code, what string, phrases map[T]string) Terms[T] {
-	t := Terms[T]{byPhrase: map[string]T{}}
-	var values []string
-	for value, list := range phrases {
-		for phrase := range makeSet(string(value) + "," + list) {
-			t.byPhrase[phrase] = value
+	t := Terms[T]{loadPhrases: sync.OnceValue(func() map[string]T {
+		byPhrase := map[string]T{}
+		for value, list := range phrases {
+			for phrase := range makeSet(string(value) + "," + list) {
+				byPhrase[phrase] = value
+			}
 		}
+		return byPhrase
+	})}
+	var values []string
+	for value := range phrases {
 		values = append(values, string(value))
 	}
 	slices.Sort(values)
@@ -32,11 +39,11 @@ func newTerms[T ~string](code, what string, phrases map[T]string) Terms[T] {
 
 // Read returns the value that a text names, or "" for an empty text.
 func (t Terms[T]) Read(text string) (T, *Error) {
-	if value, ok := t.byPhrase[key(text)]; ok || Empty(text) {
+	if value, ok := t.loadPhrases()[key(text)]; ok || Empty(text) {
 		return value, nil
 	}
 	if t.readWording != nil {
-		if value := t.readWording(text, t.byPhrase); value != "" {
+		if value := t.readWording(text, t.loadPhrases()); value != "" {
 			return value, nil
 		}
 	}
@@ -150,7 +157,7 @@ func FindDocumentType(text string) string {
 	for length := min(len(words), 4); length > 0; length-- {
 		for from := range len(words) - length + 1 {
 			phrase := strings.Join(words[from:from+length], " ")
-			if kind, ok := DocumentTypes.byPhrase[phrase]; ok && len(phrase) > 1 {
+			if kind, ok := DocumentTypes.loadPhrases()[phrase]; ok && len(phrase) > 1 {
 				return kind
 			}
 		}

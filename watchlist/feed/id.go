@@ -2,9 +2,9 @@ package feed
 
 import (
 	"errors"
-	"regexp"
 	"strings"
 
+	"vigie/internal/lazyregexp"
 	"vigie/watchlist"
 )
 
@@ -13,7 +13,7 @@ import (
 // nothing of an earlier feed to the same recipient passes for one of this.
 type ID string
 
-var idRE = regexp.MustCompile(`^[A-Z]{1,3}/(partner|post)/[A-Za-z0-9._-]{1,64}/[0-9a-f]{16}$`)
+var idRE = lazyregexp.New(`^[A-Z]{1,3}/(partner|post)/[A-Za-z0-9._-]{1,64}/[0-9a-f]{16}$`)
 
 // Valid reports whether the id has its form.
 func (id ID) Valid() bool { return idRE.MatchString(string(id)) }

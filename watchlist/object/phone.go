@@ -4,7 +4,7 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/nyaruka/phonenumbers"
+	"github.com/nyaruka/phonenumbers/v2"
 
 	"vigie/internal/lazyregexp"
 )
@@ -13,6 +13,12 @@ import (
 // must still be found after its country's plan has changed.
 const minNational, maxNational = 7, 11
 
+const (
+	maxCodeDigits = 3
+	// unknownRegion is libphonenumber's name for no country.
+	unknownRegion = "ZZ"
+)
+
 var (
 	phoneRun = lazyregexp.New(`\(?(?:\+ ?\(?)?\d[\d ().-]{5,}\d`)
 	// notPhone matches a date, and a number that a spreadsheet has rounded or given a decimal place.
@@ -20,14 +26,15 @@ var (
 )
 
 // renumberings are the plans that put digits before every number, which libphonenumber does not record. Each pattern matches a
-// number of today, and its group is the former number.
+// number of today, which has so many digits, and its group is the former number.
 var renumberings = []struct {
 	code    string
+	digits  int
 	pattern *lazyregexp.Regexp
 }{
-	{"220", lazyregexp.New(`^8[3679](\d{7})$`)},   // The Gambia
-	{"225", lazyregexp.New(`^[02][157](\d{8})$`)}, // Côte d'Ivoire
-	{"229", lazyregexp.New(`^01(\d{8})$`)},        // Benin
+	{"220", 9, lazyregexp.New(`^8[3679](\d{7})$`)},    // The Gambia
+	{"225", 10, lazyregexp.New(`^[02][157](\d{8})$`)}, // Côte d'Ivoire
+	{"229", 10, lazyregexp.New(`^01(\d{8})$`)},        // Benin
 }
 
 // phone is one way to read a number's digits. The country code may be empty.
@@ -60,10 +67,10 @@ func keepDigits(text string) string {
 
 // cutCountryCode splits an international number. A code that is not assigned has three digits.
 func cutCountryCode(digits string) phone {
-	end := min(len(digits), phonenumbers.MAX_LENGTH_COUNTRY_CODE)
+	end := min(len(digits), maxCodeDigits)
 	for length := 1; length < end && digits[0] != '0'; length++ {
 		code, _ := strconv.Atoi(digits[:length])
-		if phonenumbers.GetRegionCodeForCountryCode(code) != phonenumbers.UNKNOWN_REGION {
+		if phonenumbers.GetRegionCodeForCountryCode(code) != unknownRegion {
 			end = length
 		}
 	}
@@ -81,10 +88,12 @@ func (p phone) fitsPlan() bool {
 	if p.code == "" || len(p.trimZeros()) < minNational-1 {
 		return false
 	}
-	if len(p.listFormerForms()) > 0 {
-		return true
+	for _, r := range renumberings {
+		if p.code == r.code && len(p.national) == r.digits {
+			return r.pattern.MatchString(p.national)
+		}
 	}
-	number, err := phonenumbers.Parse("+"+p.code+p.national, phonenumbers.UNKNOWN_REGION)
+	number, err := phonenumbers.Parse("+"+p.code+p.national, unknownRegion)
 	return err == nil && phonenumbers.IsPossibleNumberWithReason(number) == phonenumbers.IS_POSSIBLE
 }
 

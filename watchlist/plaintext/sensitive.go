@@ -29,7 +29,7 @@ type SensitiveHit struct {
 func FindSensitive(text string) (out []SensitiveHit) {
 	words := split(text)
 	for i := range words {
-		for _, t := range table[words[i].folded] {
+		for _, t := range loadTable()[words[i].folded] {
 			if t.at(words, i) && !slices.ContainsFunc(out, func(h SensitiveHit) bool { return h.Kind == t.kind }) {
 				out = append(out, SensitiveHit{t.kind, strings.Join(t.words, " ")})
 			}

@@ -1,6 +1,9 @@
 package plaintext
 
-import "strings"
+import (
+	"strings"
+	"sync"
+)
 
 // spoken are words after which the name of a people is that of its language.
 const spoken = "parle parlant parler langue dialecte interprete speak speaking language dialect interpreter fala falando lingua dialeto"
@@ -31,8 +34,8 @@ var lists = []struct {
 		dossier medical/medical record/etat de sante/estado de saude`, ""},
 }
 
-// table has the terms by their first word.
-var table = read()
+// loadTable returns the terms by their first word.
+var loadTable = sync.OnceValue(read)
 
 func read() map[string][]*term {
 	out := map[string][]*term{}

@@ -3,13 +3,13 @@ package request
 import (
 	"fmt"
 	"reflect"
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
 	"unicode/utf8"
 
 	"vigie/api/client"
+	"vigie/internal/lazyregexp"
 	"vigie/watchlist"
 	"vigie/watchlist/plaintext"
 )
@@ -19,9 +19,9 @@ import (
 var (
 	// rawFields may hold any character: passwords are never shown, and document readers frame their lines with STX and ETX.
 	// An object loses its invisible characters in wire.ObjectIn, since a copied phone number often has some.
-	rawFields = regexp.MustCompile(`^/(password|old|new)$|^/mrz/|/objects/\d+/value$`)
+	rawFields = lazyregexp.New(`^/(password|old|new)$|^/mrz/|/objects/\d+/value$`)
 	// oneLineFields are short texts that stand in tables and headings.
-	oneLineFields = regexp.MustCompile(`/(label|name|login|post|authority|recipient)$`)
+	oneLineFields = lazyregexp.New(`/(label|name|login|post|authority|recipient)$`)
 	// checkedElsewhere has, by operation, the beginning of the pointers that checkRequestTexts leaves out. An MRZ and a list
 	// file are only read. Records are checked against their stored version, and the lines of an import one by one.
 	checkedElsewhere = map[string]string{

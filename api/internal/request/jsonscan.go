@@ -5,7 +5,6 @@ import (
 	"cmp"
 	"errors"
 	"io"
-	"regexp"
 	"strconv"
 	"strings"
 	"unicode/utf8"
@@ -14,10 +13,12 @@ import (
 	"github.com/go-json-experiment/json"
 	"github.com/go-json-experiment/json/jsontext"
 	"github.com/labstack/echo/v4"
+
+	"vigie/internal/lazyregexp"
 )
 
 // plainKey matches a member name that could be one of the contract's. Any other name is the client's text, which no answer repeats.
-var plainKey = regexp.MustCompile(`^[a-z_]{1,40}$`)
+var plainKey = lazyregexp.New(`^[a-z_]{1,40}$`)
 
 // checkObject refuses a text before a decoder builds values from it: one that is not a single JSON object in UTF-8, is nested
 // deeper than maxDepth, has more than limit list items and members, or names a member twice.

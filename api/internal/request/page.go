@@ -3,11 +3,11 @@ package request
 import (
 	"cmp"
 	"net/url"
-	"regexp"
 	"slices"
 	"strings"
 
 	"vigie/index/listing"
+	"vigie/internal/lazyregexp"
 	"vigie/watchlist"
 	"vigie/watchlist/cell"
 )
@@ -41,7 +41,7 @@ func ParseSearch(header string) (string, error) {
 	return FoldNumber(text), nil
 }
 
-var shortNumber = regexp.MustCompile(`^(?:№|n°|…|\.\.\.)?\s*([0-9a-f]{3})[\s-]?([0-9a-f]{3})$`)
+var shortNumber = lazyregexp.New(`^(?:№|n°|…|\.\.\.)?\s*([0-9a-f]{3})[\s-]?([0-9a-f]{3})$`)
 
 // ReadShortNumber returns the six characters of a typed ticket, or of an entry's short number, which is the end of its id. It
 // returns "" for any other text.

@@ -8,7 +8,6 @@ import (
 	"fmt"
 	"maps"
 	"net/http"
-	"regexp"
 	"slices"
 	"strings"
 
@@ -19,6 +18,7 @@ import (
 	"github.com/oapi-codegen/runtime"
 
 	"vigie/api/client"
+	"vigie/internal/lazyregexp"
 )
 
 // MaxFieldProblems caps the list of one answer.
@@ -204,7 +204,7 @@ func addRequestProblem(e *Error, x *openapi3filter.RequestError) {
 
 // unsupportedProperty is the checker's text about a field that the contract doesn't have, if the field is named like one of the
 // contract's.
-var unsupportedProperty = regexp.MustCompile(`^property "([a-z_]{1,40})" is unsupported$`)
+var unsupportedProperty = lazyregexp.New(`^property "([a-z_]{1,40})" is unsupported$`)
 
 // convertSchemaError names the field by the contract's own names and the rule. An unknown field that isn't named like one of the
 // contract's is told by the object that holds it, since its name may be anything; the body itself has the pointer "".

@@ -3,13 +3,13 @@ package cli
 import (
 	"cmp"
 	"fmt"
-	"regexp"
 	"strings"
 	"time"
 
 	"github.com/spf13/cobra"
 
 	"vigie/api/client"
+	"vigie/internal/lazyregexp"
 	"vigie/internal/texts"
 )
 
@@ -94,7 +94,7 @@ func (l Language) Text(format string, args ...any) string {
 }
 
 // sentenceValues matches what varies in a sentence: an id, a code point, a quotation, a number, or the flag that it begins with.
-var sentenceValues = regexp.MustCompile(`^--[a-z-]+|\b[A-Z]{1,3}-[0-9a-f-]{36}|U\+[0-9A-F]+|"[^"]*"|\b[0-9]+(\.[0-9]+)?\b`)
+var sentenceValues = lazyregexp.New(`^--[a-z-]+|\b[A-Z]{1,3}-[0-9a-f-]{36}|U\+[0-9A-F]+|"[^"]*"|\b[0-9]+(\.[0-9]+)?\b`)
 
 // Sentence translates a finished English sentence, such as a node's. The table has it with %s for each value. Without a
 // translation it returns the sentence and false.

@@ -2,13 +2,13 @@ package list
 
 import (
 	"context"
-	"regexp"
 	"slices"
 
 	"github.com/spf13/cobra"
 
 	"vigie/api/client"
 	"vigie/cmd/internal/cli"
+	"vigie/internal/lazyregexp"
 )
 
 func entryImpactCmd(env *cli.Env) *cobra.Command {
@@ -106,7 +106,7 @@ func writeImpact(w *cli.Printer, i *client.Impact) {
 }
 
 // cohortGroup matches one group in a calibration's sentence on whom it was measured.
-var cohortGroup = regexp.MustCompile(`(?:measured on )?(\S+) (\d+) persons, (\d+) photos, (\d+) mated pairs, weight ([0-9.]+)`)
+var cohortGroup = lazyregexp.New(`(?:measured on )?(\S+) (\d+) persons, (\d+) photos, (\d+) mated pairs, weight ([0-9.]+)`)
 
 // describeCohort translates that sentence as 'vigie calibrate' writes it.
 func describeCohort(l cli.Language, cohort string) string {

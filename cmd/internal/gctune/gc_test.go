@@ -1,9 +1,8 @@
-package server
+package gctune
 
 import (
-	"context"
 	"runtime"
-	"runtime/debug"
+	"runtime/metrics"
 	"testing"
 	"time"
 )
@@ -19,19 +18,14 @@ func TestCollectorPercent(t *testing.T) {
 // TestCollectorFollowsTheHeap: a heap that grows is collected at the least percentage from
 // the next collection on, and one that is small again is not.
 func TestCollectorFollowsTheHeap(t *testing.T) {
-	t.Setenv("GOGC", "")
-	before := debug.SetGCPercent(defaultGCPercent)
-	defer debug.SetGCPercent(before)
-	ctx, stop := context.WithCancel(t.Context())
-	defer stop()
-	tuneGC(ctx)
+	collector.mu.Lock()
+	collector.isOff, collector.isNode = false, false // The test tools may have set GOGC.
+	collector.set(maxGCPercent)
+	collector.mu.Unlock()
 	now := func() int {
-		p := debug.SetGCPercent(defaultGCPercent)
-		debug.SetGCPercent(p)
-		return p
-	}
-	if first := now(); first > maxGCPercent {
-		t.Errorf("%d%% before the first collection, want at most %d%%", first, maxGCPercent)
+		sample := []metrics.Sample{{Name: "/gc/gogc:percent"}}
+		metrics.Read(sample)
+		return int(sample[0].Value.Uint64())
 	}
 	until := func(what string, ok func(int) bool) {
 		t.Helper()
@@ -44,6 +38,8 @@ func TestCollectorFollowsTheHeap(t *testing.T) {
 		}
 		t.Fatalf("%s: still %d%%", what, now())
 	}
+	until("a command", func(p int) bool { return p == defaultGCPercent })
+	TuneForNode()
 	until("small heap", func(p int) bool { return p > defaultGCPercent })
 	held := make([]byte, 2*minGCInterval)
 	until("large heap", func(p int) bool { return p == minGCPercent })
