@@ -6,7 +6,6 @@ import (
 	"net/http"
 	"slices"
 	"sync"
-	"time"
 
 	"github.com/hashicorp/raft"
 
@@ -78,14 +77,14 @@ func (n *Node) confirmation(ctx context.Context) (confirmation, error) {
 // confirmLoop runs the rounds: when asked, for all who asked meanwhile at once,
 // and on a leader now and then, so that it knows how old its list is.
 func (n *Node) confirmLoop(ctx context.Context) {
-	tick := time.NewTicker(n.timing.confirm)
-	defer tick.Stop()
+	beat := wait.NextBeat(n.timing.confirm)
 	for {
 		var waiting []chan<- confirmed
 		select {
 		case w := <-n.confirms.asks:
 			waiting = append(waiting, w)
-		case <-tick.C:
+		case <-beat:
+			beat, _ = choosePace(n).Next(n.timing.confirm)
 			if !n.Leads() {
 				continue
 			}
@@ -200,15 +199,13 @@ func (n *Node) askTerm(ctx context.Context, id raft.ServerID, term uint64, answe
 // followLoop learns from the leader when everything that is applied here was
 // current.
 func (n *Node) followLoop(ctx context.Context) {
-	tick := time.NewTicker(n.timing.confirm)
-	defer tick.Stop()
 	for {
 		if leader := n.Replica.Leader(); leader != "" && leader != n.Identity.Node {
 			if _, err := n.askIndex(ctx, leader, indexRequest{Recent: true}); err != nil {
 				n.Log.Debug("the leader did not confirm the list", "error", err)
 			}
 		}
-		if !wait.Until(ctx, tick.C) {
+		if !choosePace(n).Pause(ctx, n.timing.confirm) {
 			return
 		}
 	}

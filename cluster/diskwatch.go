@@ -6,9 +6,8 @@ import (
 	"fmt"
 	"time"
 
-	"vigie/internal/wait"
-
 	"vigie/cluster/store/disk"
+	"vigie/internal/wait"
 	"vigie/watchlist"
 )
 
@@ -27,6 +26,14 @@ func (n *Node) watchDisk() error {
 	return err
 }
 
+// choosePace returns the pace of the loops that serve the other members. They sleep only on a node that is alone, such as an edge post.
+func choosePace(n *Node) *wait.Pace {
+	if len(n.Directory.Others()) > 0 || !n.Leads() {
+		return nil
+	}
+	return n.Disk.Pace()
+}
+
 // healthy reports whether a member may take over for its disk. One that says
 // nothing is of a release that does not know its disk.
 func (p progressReply) healthy() bool {
@@ -37,11 +44,9 @@ func (p progressReply) healthy() bool {
 // not. A leader whose disk hangs has lost it by then, see veto. Damage that anybody comes
 // across has everything read back, and mended.
 func (n *Node) diskLoop(ctx context.Context) {
-	tick := time.NewTicker(diskEvery)
-	defer tick.Stop()
 	var tried time.Time
 	was := n.Disk.State()
-	for wait.Until(ctx, tick.C) {
+	for n.Disk.Pace().Pause(ctx, diskEvery) {
 		state := n.Disk.State()
 		if state == disk.Corrupt && was != state {
 			n.scrubber.Wake() // unless it is asked for already

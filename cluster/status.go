@@ -163,9 +163,8 @@ func (t *progressTable) get(id watchlist.NodeID) progressSeen {
 
 // pollLoop asks every other member for its progress now and then.
 func (n *Node) pollLoop(ctx context.Context) {
-	tick := time.NewTicker(n.timing.poll)
-	defer tick.Stop()
 	for {
+		beat := wait.NextBeat(n.timing.poll)
 		var wg sync.WaitGroup
 		for _, m := range n.Directory.Others() {
 			wg.Go(func() {
@@ -180,7 +179,7 @@ func (n *Node) pollLoop(ctx context.Context) {
 		n.Clock.HearTimeSources()
 		n.compareStates(ctx)
 		select {
-		case <-tick.C:
+		case <-beat:
 		case <-n.pollNow:
 		case <-ctx.Done():
 			return
@@ -379,11 +378,9 @@ func (n *Node) lag(applied, commit uint64) uint64 {
 // configuration right, every node closes connections of removed members, notes
 // how current it is, and renews its certificate.
 func (n *Node) housekeeping(ctx context.Context) {
-	tick := time.NewTicker(n.timing.heartbeat)
-	defer tick.Stop()
 	var swept, saved, renewed time.Time
 	for {
-		if !wait.Until(ctx, tick.C) {
+		if !choosePace(n).Pause(ctx, n.timing.heartbeat) {
 			n.Directory.SaveCurrent()
 			return
 		}
@@ -398,7 +395,7 @@ func (n *Node) housekeeping(ctx context.Context) {
 			cancel()
 		}
 		now := time.Now()
-		if now.Sub(swept) >= time.Second {
+		if now.Sub(swept) >= 950*time.Millisecond { // Each second, even if the last beat came a little late.
 			n.Net.Sweep()
 			n.transfers.Sweep()
 			n.Clock.Check(ctx)

@@ -120,7 +120,7 @@ func (n *Node) wireReferrals() error {
 		Log: c.Log, Country: c.Identity.Setup.Origin.Country, Registry: c.Replica.Registry,
 		Copies:      stop.OpenRecordCopies(filepath.Join(c.Dir.Referrals(), "records"), c.Identity.NodeKey, c.Log),
 		PlacesFile:  c.Dir.IdentityFile(datadir.LastPlaceFile),
-		Provisional: n.Provisional.All, Home: c.Replica.FSM.Home, Stamp: c.Stamp, Now: c.Now, Losses: c.Losses.List,
+		Provisional: n.Provisional.All, Home: c.Replica.FSM.Home, Stamp: c.Stamp, Now: c.Now, Losses: c.Losses.List, Pace: c.Disk.Pace(),
 	}
 	store.OnDamage = func(id watchlist.AdjudicationID) {
 		c.Losses.Report(watchlist.Loss{Kind: watchlist.LostTraveller, Place: "record " + string(id)})
@@ -139,6 +139,7 @@ func (n *Node) wireReferrals() error {
 		OnLoss: func(id watchlist.AdjudicationID) {
 			c.Losses.Report(watchlist.Loss{Kind: watchlist.LostEvidence, Place: "record " + string(id)})
 		},
+		Pace:        local.Pace,
 		Leads:       c.Leads,
 		Copies:      local.Copies,
 		IsLoaded:    n.Records.Backlog.IsLoaded,

@@ -14,6 +14,7 @@ import (
 	"vigie/cluster/member/transport"
 	"vigie/cluster/replica"
 	"vigie/cluster/store/datadir"
+	"vigie/internal/wait"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 )
@@ -127,7 +128,7 @@ func (s *Service) reasonToAnnounce(ctx context.Context) bool {
 		select {
 		case <-s.Directory.unknown:
 			return true
-		case <-time.After(10 * s.Heartbeat):
+		case <-wait.NextBeat(10 * s.Heartbeat):
 			if !s.Connected() {
 				return true
 			}

@@ -6,6 +6,8 @@ import (
 	"time"
 
 	"github.com/hashicorp/raft"
+
+	"vigie/internal/wait"
 )
 
 const (
@@ -39,7 +41,7 @@ func watchLogSize(ctx context.Context, countBytes func() int64, trySnapshot func
 		select {
 		case <-ctx.Done():
 			return
-		case <-time.After(quietPeriod):
+		case <-wait.NextBeat(quietPeriod):
 		}
 		if now := countBytes(); now-before < quietBytes && now-covered >= longLogBytes && trySnapshot(now-covered) {
 			covered = now

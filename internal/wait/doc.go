@@ -1,2 +1,2 @@
-// Package wait lets time pass, unless a context ends first, repeats what failed, and wakes goroutines that wait.
+// Package wait lets time pass, unless a context ends first, paces loops, repeats what failed, and wakes goroutines that wait.
 package wait

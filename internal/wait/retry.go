@@ -20,9 +20,9 @@ func Retry(ctx context.Context, first, longest time.Duration, try func() error) 
 	return err
 }
 
-// Repeat runs a task after each pause of every, until ctx ends. After a failure it calls warn, and doubles the pause up to longest.
-func Repeat(ctx context.Context, every, longest time.Duration, task func() error, warn func(error)) {
-	for Sleep(ctx, every) == nil {
+// Repeat runs a task after each Pause, until ctx ends. After a failure it calls warn, and doubles the pause up to longest.
+func (p *Pace) Repeat(ctx context.Context, every, longest time.Duration, task func() error, warn func(error)) {
+	for p.Pause(ctx, every) {
 		_ = Retry(ctx, min(2*every, longest), longest, func() error { // It fails only once ctx has ended.
 			err := task()
 			if err != nil && ctx.Err() == nil {

@@ -17,7 +17,7 @@ func TestRepeatPausesLongerWhileItFails(t *testing.T) {
 		results := []error{nil, failure, failure, failure, nil, failure, failure}
 		var pauses []int
 		last, warnings := time.Now(), 0
-		Repeat(ctx, time.Hour, 5*time.Hour, func() error {
+		new(Pace).Repeat(ctx, time.Hour, 5*time.Hour, func() error {
 			pauses, last = append(pauses, int(time.Since(last).Hours())), time.Now()
 			if len(pauses) == len(results) {
 				stop()

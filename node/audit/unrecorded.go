@@ -8,6 +8,7 @@ import (
 
 	"github.com/prometheus/client_golang/prometheus"
 
+	"vigie/internal/wait"
 	"vigie/watchlist"
 )
 
@@ -76,12 +77,10 @@ func (u *Buffer) Append(ctx context.Context, ev watchlist.AuditEvent) (uint64, e
 
 // Run flushes the buffer periodically until ctx ends, and then once more.
 func (u *Buffer) Run(ctx context.Context) {
-	tick := time.NewTicker(flushInterval)
-	defer tick.Stop()
 	for ctx.Err() == nil {
 		u.flush()
 		select {
-		case <-tick.C:
+		case <-wait.NextBeat(flushInterval):
 		case <-ctx.Done():
 		}
 	}

@@ -142,7 +142,7 @@ func (w *Reencoder) advance(ctx context.Context, last *survey) (_ *survey, err e
 	if state == watchlist.ReencodingWorking {
 		return nil, w.work(ctx, last)
 	}
-	_ = wait.Sleep(ctx, poll)
+	wait.Beat(ctx, poll)
 	return last, nil
 }
 

@@ -10,6 +10,7 @@ import (
 
 	"vigie/cluster/member/transport"
 	"vigie/cluster/replica"
+	"vigie/internal/wait"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 )
@@ -44,7 +45,7 @@ func (s *Referrals) runCopies(ctx context.Context) {
 	r := &replicator{Referrals: s}
 	var members []watchlist.Member
 	var comparedAt, nextLossCheck time.Time
-	for pause := sweepEvery; transport.Pause(ctx, pause); {
+	for pause := sweepEvery; wait.Beat(ctx, pause); {
 		if !s.makesCopies() {
 			continue
 		}

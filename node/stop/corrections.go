@@ -32,7 +32,7 @@ type correctionRelay struct {
 
 func (s *Referrals) runCorrections(ctx context.Context) {
 	r := &correctionRelay{Referrals: s, fetched: map[watchlist.AdjudicationID]int64{}, hasInherited: map[watchlist.AdjudicationID]bool{}}
-	wait.Repeat(ctx, relayEvery, maxRelayPause, func() error {
+	s.Pace.Repeat(ctx, relayEvery, maxRelayPause, func() error {
 		pass := r.announceAll
 		if s.IsEdgePost() {
 			pass = r.fetchAll

@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"vigie/cluster/member/transport"
+	"vigie/internal/wait"
 	"vigie/watchlist"
 )
 
@@ -103,7 +104,7 @@ func (r *Removals) Run(ctx context.Context) {
 	}
 	askAt := time.Now().Add(r.ElectionWait)
 	var reportKeptAt time.Time
-	for transport.Pause(ctx, standingEvery) {
+	for wait.Beat(ctx, standingEvery) {
 		notice, isExpected := r.readNotice()
 		if r.Connected() {
 			askAt = time.Now().Add(r.ElectionWait)

@@ -40,9 +40,9 @@ type Follower struct {
 // Run follows the home until ctx ends. On a node that is no edge post it does nothing.
 func (f *Follower) Run(ctx context.Context) {
 	var prunedAt time.Time
-	wait.Repeat(ctx, checkEvery, maxRetryPause, func() error {
+	f.Pace.Repeat(ctx, checkEvery, maxRetryPause, func() error {
 		if f.Home() == nil {
-			return wait.Sleep(ctx, time.Second-checkEvery)
+			return nil
 		}
 		err := f.followMark(ctx)
 		if time.Since(prunedAt) > pruneEvery {

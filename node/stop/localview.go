@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"vigie/cluster/registry"
+	"vigie/internal/wait"
 	"vigie/watchlist"
 	"vigie/watchlist/stop/lifecycle"
 )
@@ -30,6 +31,8 @@ type LocalConfig struct {
 	Home  func() *watchlist.Home
 	Stamp func() watchlist.ListStamp
 	Now   func() time.Time
+	// Pace lets the loops sleep while the node is idle. It may be nil.
+	Pace *wait.Pace
 }
 
 // LocalRecords reads the records as this node knows them. It is safe for concurrent use.

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"vigie/cluster"
+	"vigie/internal/wait"
 	"vigie/node/audit"
 	"vigie/node/feed/feedserve"
 	"vigie/node/feed/upstream"
@@ -111,7 +112,7 @@ func (o *Outbox) Run(ctx context.Context) {
 		case <-ctx.Done():
 			return
 		}
-		for sleep(ctx, interval) {
+		for wait.Sleep(ctx, interval) == nil {
 			next, n, ok := o.nextProposal()
 			if !ok {
 				break
@@ -148,7 +149,7 @@ func (o *Outbox) queueBacklog() error {
 // forwardToHome sends an edge post's findings to its home cluster until ctx ends. Their arrival is recorded only with
 // the next search, because a proposal of its own would reveal that there were findings.
 func (o *Outbox) forwardToHome(ctx context.Context) {
-	for sleep(ctx, interval) {
+	for wait.Beat(ctx, interval) {
 		o.mu.Lock()
 		next, n := takeBatch(o.pending)
 		o.mu.Unlock()
@@ -194,7 +195,7 @@ func (o *Outbox) nextProposal() (out item, n int, ok bool) {
 func (o *Outbox) deliver(ctx context.Context, x item) bool {
 	backlog := o.records.Backlog
 	c := command.Adjudicate{Node: o.node.ID(), Seq: x.seq, Findings: backlog.AddExtracts(x.findings)}
-	wait := interval
+	pause := interval
 	for first := true; ctx.Err() == nil; first = false {
 		if o.isEdgePost && len(c.Findings) > 0 && o.isHomeRestored() {
 			break
@@ -221,9 +222,9 @@ func (o *Outbox) deliver(ctx context.Context, x item) bool {
 			o.log.Warn("verdicts that were given at this post wait for the cluster", "verdicts", n, "error", err)
 		}
 		if h := o.node.Replica.FSM.Home(); h != nil {
-			wait = homeBackoff(wait, h.Removed, err)
+			pause = homeBackoff(pause, h.Removed, err)
 		}
-		if !sleep(ctx, wait) {
+		if wait.Sleep(ctx, pause) != nil {
 			break
 		}
 	}
@@ -271,16 +272,4 @@ func (o *Outbox) send(ctx context.Context, c command.Adjudicate) (command.Result
 		err = o.node.WaitIndex(ctx, r.Index)
 	}
 	return r, err
-}
-
-// sleep waits for d, and reports false if ctx ended first.
-func sleep(ctx context.Context, d time.Duration) bool {
-	t := time.NewTimer(d)
-	defer t.Stop()
-	select {
-	case <-t.C:
-		return true
-	case <-ctx.Done():
-		return false
-	}
 }

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"slices"
 
+	"vigie/internal/wait"
 	"vigie/node/audit"
 	"vigie/watchlist"
 )
@@ -44,7 +45,7 @@ func (o *Outbox) reportGaps(isUnsent func(audit.Gap) bool) {
 
 // watchGaps queues the findings of each gap that another copy has mended, until ctx ends.
 func (o *Outbox) watchGaps(ctx context.Context) {
-	for sleep(ctx, interval) {
+	for wait.Beat(ctx, interval) {
 		o.mu.Lock()
 		watched := o.gaps
 		o.gaps = nil

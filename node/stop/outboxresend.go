@@ -5,6 +5,7 @@ import (
 	"slices"
 	"time"
 
+	"vigie/internal/wait"
 	"vigie/node/audit"
 	"vigie/watchlist"
 )
@@ -32,7 +33,7 @@ func (o *Outbox) resendNext(ctx context.Context) (hasMore bool) {
 	if o.isHomeRestored() {
 		if err := o.beginResend(); err != nil {
 			o.log.Error("what the restored home has lost can't be read; it is tried again", "event", "audit_unread", "error", err)
-			sleep(ctx, time.Minute)
+			wait.Beat(ctx, time.Minute)
 			return true
 		}
 	}

@@ -10,6 +10,7 @@ import (
 
 	"vigie/cluster/member/transport"
 	"vigie/cluster/seam"
+	"vigie/internal/wait"
 	"vigie/node/feed/feedserve"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
@@ -65,6 +66,8 @@ type Referrals struct {
 	// Home is used only while IsEdgePost reports true.
 	Home       Home
 	IsEdgePost func() bool
+	// Pace lets the loops sleep while the node is idle. It may be nil.
+	Pace *wait.Pace
 	// Replicated reads the records without the outbox.
 	Replicated lifecycle.RecordReader
 	// OnLoss is told of each hit whose traveller no member has any more. The node that Leads looks for those.

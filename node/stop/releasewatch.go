@@ -5,6 +5,7 @@ import (
 	"math"
 	"time"
 
+	"vigie/internal/wait"
 	"vigie/watchlist"
 	"vigie/watchlist/stop/lifecycle"
 )
@@ -22,12 +23,7 @@ const (
 // returns when ctx ends.
 func (r *ReleaseSearcher) Run(ctx context.Context) {
 	w := releaseWatcher{searcher: r, lookedAt: map[watchlist.AdjudicationID]int64{}}
-	for {
-		select {
-		case <-ctx.Done():
-			return
-		case <-time.After(releaseWatchEvery):
-		}
+	for wait.Beat(ctx, releaseWatchEvery) {
 		if err := w.readChanges(); err != nil {
 			r.Records.Log.Warn("the records of held persons could not be read; it is tried again", "error", err)
 		}

@@ -13,7 +13,7 @@ import (
 // runHandOver sends an edge post's attachments home until ctx ends. It runs beside the outbox, so that no verdict waits
 // for a photo.
 func (s *Referrals) runHandOver(ctx context.Context) {
-	wait.Repeat(ctx, sweepEvery, maxHandOverPause, func() error {
+	s.Pace.Repeat(ctx, sweepEvery, maxHandOverPause, func() error {
 		if !s.IsEdgePost() {
 			return nil
 		}

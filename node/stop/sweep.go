@@ -6,7 +6,7 @@ import (
 	"sync"
 	"time"
 
-	"vigie/cluster/member/transport"
+	"vigie/internal/wait"
 	"vigie/watchlist"
 	"vigie/watchlist/stop/lifecycle"
 )
@@ -33,7 +33,7 @@ func (s *Referrals) Run(ctx context.Context) {
 	handing.Go(func() { s.runHandOver(ctx) })
 	handing.Go(func() { s.runCorrections(ctx) })
 	handing.Go(func() { s.runCopies(ctx) })
-	for pause := sweepEvery; transport.Pause(ctx, pause); {
+	for pause := sweepEvery; wait.Beat(ctx, pause); {
 		begin := time.Now()
 		err := s.sweep()
 		pause = min(max(sweepEvery, sweepRest*time.Since(begin)), failurePause)

@@ -7,9 +7,9 @@ import (
 	"slices"
 	"time"
 
-	"vigie/cluster/member/transport"
 	"vigie/cluster/registry"
 	"vigie/cluster/replica"
+	"vigie/internal/wait"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 	"vigie/watchlist/stop/lifecycle"
@@ -41,7 +41,7 @@ type Watcher struct {
 // Run checks the records while this node leads, until ctx ends.
 func (w *Watcher) Run(ctx context.Context) {
 	w.watched, w.read = map[watchlist.AdjudicationID]watchlist.Adjudication{}, watchlist.AdjudicationPlace{}
-	for pause := watchEvery; transport.Pause(ctx, pause); {
+	for pause := watchEvery; wait.Beat(ctx, pause); {
 		if !w.Leads() {
 			continue
 		}

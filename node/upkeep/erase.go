@@ -6,9 +6,9 @@ import (
 	"fmt"
 	"time"
 
-	"vigie/cluster/member/transport"
 	"vigie/cluster/registry"
 	"vigie/cluster/replica"
+	"vigie/internal/wait"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 )
@@ -37,7 +37,7 @@ var ErrManyEnded = errors.New("unusually many records are due to be erased")
 // Run erases ended records while this node leads, and purges this node's disk, until ctx ends.
 func (s *Retention) Run(ctx context.Context) {
 	step := min(firstErase, s.EraseEvery)
-	for looked := (time.Time{}); transport.Pause(ctx, step); {
+	for looked := (time.Time{}); wait.Beat(ctx, step); {
 		if time.Since(looked) < s.EraseEvery && !s.mustPurge() {
 			continue
 		}

@@ -6,7 +6,6 @@ import (
 	"fmt"
 	"net/http"
 	"slices"
-	"time"
 
 	"vigie/internal/wait"
 
@@ -146,9 +145,7 @@ func (s *Rotation) mergeKeys(raw []byte) error {
 
 // RunClusterKey follows the cluster's choice of key and destroys earlier keys that no member needs, until ctx ends.
 func (s *Rotation) RunClusterKey(ctx context.Context) {
-	tick := time.NewTicker(keysEvery)
-	defer tick.Stop()
-	for wait.Until(ctx, tick.C) {
+	for wait.Beat(ctx, keysEvery) {
 		err := s.followClusterKey()
 		if err == nil && s.ID.ClusterKey.Len() > 1 && s.ID.ClusterKey.Newest() {
 			err = s.retireClusterKey(ctx)

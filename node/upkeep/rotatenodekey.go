@@ -4,8 +4,8 @@ import (
 	"context"
 	"fmt"
 
-	"vigie/cluster/member/transport"
 	"vigie/cluster/replica"
+	"vigie/internal/wait"
 	"vigie/watchlist"
 )
 
@@ -33,7 +33,7 @@ func (s *Rotation) RotateNodeKey() error {
 
 // RunNodeKey finishes rotations of the node key, including those that a restart interrupted, until ctx ends.
 func (s *Rotation) RunNodeKey(ctx context.Context) {
-	for pause := keysEvery; transport.Pause(ctx, pause); {
+	for pause := keysEvery; wait.Beat(ctx, pause); {
 		pause = keysEvery
 		if s.ID.NodeKey.Len() < 2 {
 			continue

@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"time"
 
 	"vigie/internal/wait"
 
@@ -51,9 +50,7 @@ func (s *Rotation) RunCertificate(ctx context.Context) {
 	if s.Cluster.TLS == nil {
 		return
 	}
-	tick := time.NewTicker(keysEvery)
-	defer tick.Stop()
-	for wait.Until(ctx, tick.C) {
+	for wait.Beat(ctx, keysEvery) {
 		err := s.FollowAuthority(ctx)
 		if err == nil {
 			err = s.followTLSKey(ctx)

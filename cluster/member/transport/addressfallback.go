@@ -6,6 +6,8 @@ import (
 	"net"
 	"sync"
 	"time"
+
+	"vigie/internal/wait"
 )
 
 // checkEvery is how often a listener looks whether the machine has its address.
@@ -43,7 +45,7 @@ func startFallback(main net.Listener, isMissing func(string) bool, every time.Du
 			select {
 			case <-l.closed:
 				return
-			case <-time.After(every):
+			case <-wait.NextBeat(every):
 				l.followAddress()
 			}
 		}

@@ -8,7 +8,7 @@ import (
 	"sync"
 	"time"
 
-	"vigie/cluster/member/transport"
+	"vigie/internal/wait"
 	"vigie/watchlist"
 )
 
@@ -96,7 +96,7 @@ func (s *Losses) Load() error {
 
 // Run opens the incidents until ctx ends.
 func (s *Losses) Run(ctx context.Context) {
-	for transport.Pause(ctx, reviewLossesEvery) {
+	for wait.Beat(ctx, reviewLossesEvery) {
 		if err := s.review(ctx); err != nil {
 			s.Log.Debug("a loss has no incident yet", "error", err)
 		}

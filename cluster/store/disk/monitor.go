@@ -33,6 +33,7 @@ type Monitor struct {
 	wg     sync.WaitGroup
 	once   sync.Once
 	full   atomic.Bool
+	pace   wait.Pace
 
 	mu       sync.Mutex
 	next     uint64
@@ -101,6 +102,24 @@ func (m *Monitor) Begin(sync bool) (end func(error)) {
 	if m == nil {
 		return func(error) {}
 	}
+	m.pace.Stir()
+	finish := m.beginOwn(sync)
+	return func(err error) {
+		finish(err)
+		m.pace.Stir()
+	}
+}
+
+// Pace is the pace of the node's loops. Every write stirs it, since a node does no work without writing its log or its audit trail.
+func (m *Monitor) Pace() *wait.Pace {
+	if m == nil {
+		return nil
+	}
+	return &m.pace
+}
+
+// beginOwn is Begin for the Monitor's own probes, which are no work of the node.
+func (m *Monitor) beginOwn(sync bool) (end func(error)) {
 	begin := time.Now()
 	m.mu.Lock()
 	id := m.next
@@ -249,16 +268,22 @@ func (m *Monitor) oldest(now time.Time) time.Duration {
 }
 
 func (m *Monitor) watch() {
-	tick := time.NewTicker(m.limits.Watch)
-	defer tick.Stop()
-	for {
-		select {
-		case <-tick.C:
-			m.judge()
-		case <-m.stop:
-			return
-		}
+	for m.pause(m.limits.Watch, nil) {
+		m.judge()
 	}
+}
+
+// pause waits at the node's pace, or until something comes on early. It reports whether the Monitor is still open.
+func (m *Monitor) pause(every time.Duration, early <-chan struct{}) bool {
+	beat, stirred := m.pace.Next(every)
+	select {
+	case <-beat:
+	case <-stirred:
+	case <-early:
+	case <-m.stop:
+		return false
+	}
+	return true
 }
 
 // judge brings the state up to date and tells the log of a change.
@@ -273,8 +298,11 @@ func (m *Monitor) judge() {
 		m.status.State, m.status.Since = state, now
 		m.status.Changes++
 	}
-	free := m.status.Free
+	free, isInTrouble := m.status.Free, state != Healthy || m.oldest(now) >= m.limits.Watch
 	m.mu.Unlock()
+	if isInTrouble {
+		m.pace.Stir()
+	}
 	switch {
 	case state == old:
 	case state == Healthy:

@@ -29,20 +29,12 @@ func (m *Monitor) path(name string) string { return filepath.Join(m.dir, name) }
 func (m *Monitor) probe() {
 	f, err := os.OpenFile(m.path(probeFile), os.O_CREATE|os.O_RDWR, 0o600)
 	if err != nil {
-		m.Begin(false)(err)
+		m.beginOwn(false)(err)
 		m.log.Warn("the disk can't be probed", "error", err)
 	} else {
 		defer f.Close()
 	}
-	tick := time.NewTicker(m.limits.Watch * 5 / 2)
-	defer tick.Stop()
-	for {
-		select {
-		case <-tick.C:
-		case <-m.kick:
-		case <-m.stop:
-			return
-		}
+	for m.pause(m.limits.Watch*5/2, m.kick) {
 		m.look()
 		if f != nil && m.idle() {
 			m.touch(f)
@@ -64,7 +56,7 @@ func (m *Monitor) idle() bool {
 // touch writes and syncs one block in place, which needs no new space after the
 // first time.
 func (m *Monitor) touch(f *os.File) {
-	end := m.Begin(true)
+	end := m.beginOwn(true)
 	_, err := f.WriteAt(make([]byte, probeSize), 0)
 	if err == nil {
 		err = f.Sync()
@@ -77,7 +69,7 @@ func (m *Monitor) touch(f *os.File) {
 
 // look reads the free space, and ends a shortage once there is room again.
 func (m *Monitor) look() {
-	end := m.Begin(false)
+	end := m.beginOwn(false)
 	size, free, err := space(m.dir)
 	end(err)
 	if err != nil {
@@ -105,7 +97,7 @@ func (m *Monitor) look() {
 
 // allocate proves that there is room: a quota shows in no free space.
 func (m *Monitor) allocate() error {
-	end := m.Begin(false)
+	end := m.beginOwn(false)
 	err := fillFile(m.path(probeFile+".new"), allocSize)
 	err = errors.Join(err, os.Remove(m.path(probeFile+".new")))
 	if outOfSpace(err) {
@@ -135,7 +127,7 @@ func (m *Monitor) refill(free int64) {
 	if size == 0 || free < size+m.limits.Low+m.limits.Low/2 {
 		return
 	}
-	end := m.Begin(false)
+	end := m.beginOwn(false)
 	err := fillFile(path, size)
 	if err != nil {
 		err = errors.Join(err, os.Remove(path))

@@ -47,7 +47,7 @@ type Limits struct {
 	// 4 KiB (0: 5 s); an unhealthy disk is probed each second.
 	Probe time.Duration
 	// Watch is how often the state is judged (0: 100 ms); the free space is read
-	// 2.5 times less often.
+	// 2.5 times less often. An idle node does both twice a second.
 	Watch time.Duration
 	// Low is the free space below which the disk counts as full, Reserve the size
 	// of the reserve file, bytes (0: a sixteenth of the file system, 64 MiB at

@@ -5,8 +5,8 @@ import (
 	"errors"
 	"time"
 
-	"vigie/cluster/member/transport"
 	"vigie/cluster/registry"
+	"vigie/internal/wait"
 	"vigie/watchlist"
 )
 
@@ -19,7 +19,7 @@ const (
 // keepIndexes keeps the logs on this node indexed until ctx ends. It logs when they first are.
 func (s *Service) keepIndexes(ctx context.Context) {
 	isAnnounced := false
-	for pause := indexEvery; transport.Pause(ctx, pause); {
+	for pause := indexEvery; wait.Beat(ctx, pause); {
 		pause = indexEvery
 		isReady := true
 		for _, log := range s.listHeldLogs() {

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"vigie/cluster/member/transport"
+	"vigie/internal/wait"
 	"vigie/node/audit"
 	"vigie/watchlist"
 )
@@ -170,7 +171,7 @@ func (s *Trails) Mend(ctx context.Context) {
 func (s *Trails) keepMending(ctx context.Context) {
 	var tried uint32
 	var triedAt time.Time
-	for pause := relayEvery; transport.Pause(ctx, relayEvery/2); {
+	for pause := relayEvery; wait.Beat(ctx, relayEvery/2); {
 		all, _ := s.listLogs()
 		if mark := all.markGaps(); mark != tried {
 			tried, pause = mark, relayEvery
@@ -184,7 +185,7 @@ func (s *Trails) keepMending(ctx context.Context) {
 
 // keepScrubbing reads all logs back after the start, and then every ScrubEvery.
 func (s *Trails) keepScrubbing(ctx context.Context) {
-	for pause := relayEvery / 4; transport.Pause(ctx, pause); pause = s.ScrubEvery {
+	for pause := relayEvery / 4; wait.Beat(ctx, pause); pause = s.ScrubEvery {
 		all, _ := s.listLogs()
 		for _, l := range all {
 			if err := l.Scrub(ctx); err != nil && ctx.Err() == nil {

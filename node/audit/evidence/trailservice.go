@@ -128,8 +128,7 @@ func (s *Trails) Run(ctx context.Context) {
 	defer relays.Wait()
 	relays.Go(func() { s.keepScrubbing(ctx) })
 	relays.Go(func() { s.keepMending(ctx) })
-	tick, review := time.NewTicker(relayEvery), time.NewTicker(reviewEvery)
-	defer tick.Stop()
+	review := time.NewTicker(reviewEvery)
 	defer review.Stop()
 	for {
 		isReview := false
@@ -137,7 +136,7 @@ func (s *Trails) Run(ctx context.Context) {
 		case <-ctx.Done():
 			return
 		case <-s.news:
-		case <-tick.C:
+		case <-wait.NextBeat(relayEvery):
 		case <-review.C:
 			isReview = true
 			if err := s.settleAdvances(ctx); err != nil {

@@ -55,7 +55,7 @@ func (d *Detector) Follow(ctx context.Context, copies func() []*evidence.TrailCo
 	next := map[*evidence.TrailCopy]uint64{}
 	unreviewed := map[string]time.Time{}
 	told := map[watchlist.NodeID]*telling{}
-	for wait.Sleep(ctx, followEvery) == nil {
+	for wait.Beat(ctx, followEvery) {
 		if len(d.node.Directory.Others()) == 0 {
 			d.heard.Store(nil)
 			continue

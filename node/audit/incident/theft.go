@@ -52,7 +52,7 @@ func (r *TheftResponder) Run(ctx context.Context) {
 			}
 			lastFault = err.Error()
 		}
-		if wait.Sleep(ctx, pause) != nil {
+		if !wait.Beat(ctx, pause) {
 			return
 		}
 	}

@@ -194,7 +194,7 @@ func (s *Server) refutesBreak() bool {
 // RecordContacts records what changes at the posts that ask this node, until ctx ends.
 func (s *Server) RecordContacts(ctx context.Context) {
 	pace := rate.NewLimiter(rate.Every(newsEvery), newsBurst)
-	for wait.Sleep(ctx, look) == nil {
+	for wait.Beat(ctx, look) {
 		hasNews := s.hasNews.Load() || s.refutesBreak()
 		if !hasNews || !pace.Allow() {
 			continue

@@ -44,9 +44,7 @@ type Keeper struct {
 
 // Run works until ctx ends.
 func (k *Keeper) Run(ctx context.Context) {
-	tick := time.NewTicker(look)
-	defer tick.Stop()
-	for wait.Until(ctx, tick.C) {
+	for wait.Beat(ctx, look) {
 		if !k.Leads() {
 			continue
 		}

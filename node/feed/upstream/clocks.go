@@ -17,10 +17,8 @@ const endedByClock = "ended_by_clock"
 
 // hearPartners offers each newly verified time of a partner as a witness, until ctx ends. A post's home tells its time directly.
 func (s *Service) hearPartners(ctx context.Context) {
-	tick := time.NewTicker(500 * time.Millisecond)
-	defer tick.Stop()
 	heard := map[watchlist.Country]int64{}
-	for wait.Until(ctx, tick.C) {
+	for wait.Beat(ctx, 500*time.Millisecond) {
 		for _, r := range s.Cluster.Replica.FSM.Received() {
 			if r.Origin != s.Country && r.Removed == nil && r.VerifiedAt != heard[r.Origin] {
 				heard[r.Origin] = r.VerifiedAt

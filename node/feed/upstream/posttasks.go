@@ -23,10 +23,10 @@ const (
 
 // repeatAtPost runs a task again and again while this node leads an edge post, until ctx ends.
 func (s *Service) repeatAtPost(ctx context.Context, name string, task func(context.Context, *watchlist.Home) error) {
-	wait.Repeat(ctx, taskEvery, maxTaskPause, func() error {
+	s.Cluster.Disk.Pace().Repeat(ctx, taskEvery, maxTaskPause, func() error {
 		h := s.home()
 		if h == nil || !s.Cluster.LeadsSettled() {
-			return wait.Sleep(ctx, time.Second-taskEvery)
+			return nil
 		}
 		return wait.Ignore(task(ctx, h), feedserve.ErrReturnDue)
 	}, func(err error) {

@@ -44,7 +44,7 @@ func (s *Service) checkMayAsk(e watchlist.EntryID) error {
 // prefetchPhotos runs on the leader until ctx ends.
 func (s *Service) prefetchPhotos(ctx context.Context) {
 	lookedAt := map[watchlist.Country]string{}
-	for pause := time.Second; wait.Sleep(ctx, pause) == nil; {
+	for pause := time.Second; wait.Beat(ctx, pause); {
 		pause = time.Second
 		lists := s.Cluster.Replica.FSM.Received()
 		if len(lists) == 0 || !s.Cluster.LeadsSettled() {

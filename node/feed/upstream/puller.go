@@ -122,8 +122,6 @@ func (p *Puller) Run(ctx context.Context, turn func() bool) {
 			r.stop()
 		}
 	}()
-	tick := time.NewTicker(500 * time.Millisecond)
-	defer tick.Stop()
 	for {
 		if err := p.dropped.refresh(p.c.Registry()); err != nil {
 			p.opt.Logger.Debug("the received lists could not be checked for dropped records", "error", err)
@@ -134,7 +132,7 @@ func (p *Puller) Run(ctx context.Context, turn func() bool) {
 			p.purge(ctx)
 		}
 		p.match(ctx, all, want)
-		if !wait.Until(ctx, tick.C) {
+		if !wait.Beat(ctx, 500*time.Millisecond) {
 			return
 		}
 	}

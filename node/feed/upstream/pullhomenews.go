@@ -7,6 +7,7 @@ import (
 	"sync/atomic"
 
 	"vigie/cluster/member/transport"
+	"vigie/internal/wait"
 	"vigie/node/feed/feedserve"
 	"vigie/watchlist"
 	"vigie/watchlist/feed"
@@ -25,9 +26,16 @@ type HomeNews struct {
 }
 
 // homeNews passes the news from the follower to other goroutines. The zero value is ready.
-type homeNews struct{ last atomic.Pointer[HomeNews] }
+type homeNews struct {
+	last atomic.Pointer[HomeNews]
+	// pace wakes the loops that act on news.
+	pace *wait.Pace
+}
 
-func (n *homeNews) note(news HomeNews) { n.last.Store(&news) }
+func (n *homeNews) note(news HomeNews) {
+	n.last.Store(&news)
+	n.pace.Stir()
+}
 
 func (n *homeNews) read() HomeNews {
 	if last := n.last.Load(); last != nil {

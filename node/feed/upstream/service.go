@@ -50,6 +50,7 @@ func (s *Service) Init() {
 		Logger: s.Log, Actor: replica.NodeActor, Photo: s.HeldPhoto, HomeTime: s.hearHome, State: s.describePost, Trail: &s.Trail,
 		BeforeHandIn: s.BeforeHandIn,
 	})
+	s.puller.news.pace = s.Cluster.Disk.Pace()
 }
 
 // Run pulls the feeds whenever this node leads, until ctx ends.

@@ -10,6 +10,7 @@ import (
 
 	"github.com/prometheus/client_golang/prometheus"
 
+	"vigie/internal/wait"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 )
@@ -72,14 +73,12 @@ func (t *Dispatcher) Run(ctx context.Context) {
 	var running sync.WaitGroup
 	defer running.Wait()
 	defer t.stopStale(nil)
-	tick := time.NewTicker(pollInterval)
-	defer tick.Stop()
 	noted := time.Now()
 	for {
 		select {
 		case <-ctx.Done():
 			return
-		case <-tick.C:
+		case <-wait.NextBeat(pollInterval):
 		}
 		hooks, err := t.list.Webhooks()
 		if err != nil {
@@ -126,13 +125,11 @@ func (t *Dispatcher) stopStale(hooks []watchlist.Webhook) {
 
 // follow sends changes to one receiver until ctx ends.
 func (t *Dispatcher) follow(ctx context.Context, f *follower) {
-	tick := time.NewTicker(pollInterval)
-	defer tick.Stop()
 	for {
 		select {
 		case <-ctx.Done():
 			return
-		case <-tick.C:
+		case <-wait.NextBeat(pollInterval):
 		}
 		if err := f.queue.deliver(ctx); err != nil && ctx.Err() == nil {
 			t.log.Error("the second line's records could not be read for a webhook", "webhook", f.hook.Name, "error", err)

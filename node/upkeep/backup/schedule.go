@@ -34,7 +34,7 @@ func (s *Service) Run(ctx context.Context) {
 	var plan planner
 	var tidyAt time.Time
 	var tidiedFor command.BackupFile
-	for wait.Sleep(ctx, lookEvery) == nil {
+	for wait.Beat(ctx, lookEvery) {
 		state, err := s.ReadState()
 		if err != nil || !s.CanWrite() {
 			continue
