@@ -2,7 +2,7 @@
 //
 // dlib copies every window of the picture into a matrix, and BLAS then packs that matrix and the filters again for each
 // face. Those copies and the separate passes take as long as the arithmetic. Here the filters are packed once, and the
-// windows are read where they lie.
+// windows are read where they lie. Most 3 x 3 layers save more than half of their multiplications besides (winograd.h).
 #ifndef VIGIE_CONVOLUTION_H
 #define VIGIE_CONVOLUTION_H
 
@@ -14,6 +14,7 @@
 
 #include "kernels.h"
 #include "weights.h"
+#include "winograd.h"
 
 namespace vigie {
 
@@ -46,13 +47,17 @@ public:
 			throw dlib::error("the encoder model has a convolution of an unknown form");
 		inputs = depth / (size * size);
 		const float *filters = layer.filters.data(), *gamma = layer.affine.data(), *beta = gamma + outputs;
-		weights.reset(new (cache_line) float[size_t(outputs * depth)]);
+		by_patches = size == 3 && stride == 1 && padding == 1 && inputs <= most_patch_inputs && inputs % block == 0;
+		const long cells = by_patches ? winograd::cells : size * size;
+		weights.reset(new (cache_line) float[size_t(outputs * cells * inputs)]);
 		for (long o = 0; o < outputs; o++) {
 			biases.push_back(filters[outputs * depth + o] * gamma[o] + beta[o]);
 			for (long k = 0; k < inputs; k++)
-				for (long cell = 0; cell < size * size; cell++)
-					weights[size_t((o / block * depth + cell * inputs + k) * block + o % block)] =
-						filters[o * depth + k * size * size + cell] * gamma[o];
+				for (long cell = 0; cell < cells; cell++) {
+					const float *window = filters + o * depth + k * size * size;
+					const double weight = by_patches ? winograd::transform_filter(window, cell) : window[cell];
+					weights[size_t(((o / block * cells + cell) * inputs + k) * block + o % block)] = float(weight * gamma[o]);
+				}
 		}
 	}
 
@@ -64,7 +69,10 @@ public:
 	void add_to(const feature_map &in, feature_map &out) const {
 		if (in.channels != inputs || out.channels != outputs || out.side < output_side(in.side))
 			throw dlib::error("the layers of the encoder model do not fit each other");
-		run_kernel(kernels, [&](auto set) VIGIE_INLINE { add_tiles<tile_for<decltype(set)>>(in, out); });
+		if (by_patches)
+			run_kernel(kernels, [&](auto set) VIGIE_INLINE { add_patches<tile_for<decltype(set)>>(in, out); });
+		else
+			run_kernel(kernels, [&](auto set) VIGIE_INLINE { add_tiles<tile_for<decltype(set)>>(in, out); });
 	}
 
 private:
@@ -74,6 +82,9 @@ private:
 		static constexpr long width = set::lanes == 4 ? 4 : 2, block = width * set::lanes;
 		static constexpr long pixels = set::lanes == 4 ? (set::registers == 16 ? 2 : 5) : (set::registers == 16 ? 6 : 8);
 	};
+
+	// Layers with more inputs have few pixels. They wait for their weights, and Winograd's method has more of those.
+	static constexpr long most_patch_inputs = 128;
 
 	static constexpr std::align_val_t cache_line{64};
 	struct free_aligned {
@@ -132,7 +143,76 @@ private:
 			}
 	}
 
+	// add_patches is add_tiles by Winograd's method. A tile has a patch in the place of each pixel.
+	template <typename tile> inline VIGIE_INLINE void add_patches(const feature_map &in, feature_map &out) const {
+		typedef typename tile::floats floats;
+		const long across = (in.side + 1) / 2, patches = across * across;
+		alignas(64) float patch_cells[winograd::cells][tile::pixels][most_patch_inputs];
+		alignas(64) floats products[tile::pixels][tile::width][winograd::cells];
+		for (long start = 0; start < patches; start += tile::pixels) {
+			for (long i = 0; i < tile::pixels; i++) {
+				const long patch = std::min(start + i, patches - 1); // The last tile repeats the last patch.
+				read_patch<tile>(in, patch / across * 2, patch % across * 2, patch_cells, i);
+			}
+			const floats *w = reinterpret_cast<const floats *>(weights.get());
+			for (long first = 0; first < outputs; first += tile::block) {
+				for (long cell = 0; cell < winograd::cells; cell++) {
+					floats sums[tile::pixels][tile::width] = {};
+					for (long k = 0; k < inputs; k++, w += tile::width)
+#pragma GCC unroll 8
+						for (long i = 0; i < tile::pixels; i++)
+							for (long v = 0; v < tile::width; v++)
+								sums[i][v] += patch_cells[cell][i][k] * w[v];
+#pragma GCC unroll 8
+					for (long i = 0; i < tile::pixels; i++)
+						for (long v = 0; v < tile::width; v++)
+							products[i][v][cell] = sums[i][v];
+				}
+				for (long i = 0, patch = start; i < tile::pixels && patch < patches; i++, patch++)
+					for (long v = 0; v < tile::width; v++)
+						add_square(products[i][v], in.side, patch / across * 2, patch % across * 2, first + v * tile::lanes, out);
+			}
+		}
+	}
+
+	// read_patch transforms the patch under the outputs from row and col into place i of a tile. What lies beyond the margin feeds only
+	// outputs beyond the edge, so the margin stands in for it.
+	template <typename tile, typename cells>
+	inline VIGIE_INLINE void read_patch(const feature_map &in, long row, long col, cells &to, long i) const {
+		typedef typename tile::floats floats;
+		const float *from[winograd::cells];
+		for (long cell = 0; cell < winograd::cells; cell++)
+			from[cell] = in.at(std::min(row - 1 + cell / winograd::side, in.side), std::min(col - 1 + cell % winograd::side, in.side));
+		for (long k = 0; k < inputs; k += tile::lanes) {
+			floats d[winograd::cells];
+#pragma GCC unroll 16
+			for (long cell = 0; cell < winograd::cells; cell++)
+				d[cell] = *reinterpret_cast<const floats *>(from[cell] + k);
+			winograd::transform_patch(d);
+#pragma GCC unroll 16
+			for (long cell = 0; cell < winograd::cells; cell++)
+				*reinterpret_cast<floats *>(&to[cell][i][k]) = d[cell];
+		}
+	}
+
+	// add_square adds one vector of channels to those of the four outputs from row and col that lie within side.
+	template <typename floats>
+	inline VIGIE_INLINE void add_square(floats (&m)[winograd::cells], long side, long row, long col, long channel, feature_map &out) const {
+		winograd::transform_products(m);
+		floats bias, sum;
+		std::memcpy(&bias, biases.data() + channel, sizeof bias);
+		for (long down = 0; down < 2 && row + down < side; down++)
+			for (long right = 0; right < 2 && col + right < side; right++) {
+				float *to = out.at(row + down, col + right) + channel;
+				std::memcpy(&sum, to, sizeof sum);
+				sum += bias + m[down * winograd::side + right];
+				sum = sum > 0 ? sum : 0;
+				std::memcpy(to, &sum, sizeof sum);
+			}
+	}
+
 	vigie_kernels kernels;
+	bool by_patches;
 	long inputs, outputs, size, stride, padding;
 	std::unique_ptr<float[], free_aligned> weights; // by block of outputs, window row, window column, input channel, output of the block
 	std::vector<float> biases;
