@@ -7,7 +7,7 @@
 </script>
 
 <div role="status">
-  {#if visit.isBusy && visit.state}<p class="busy">{t('demo.busy')}</p>
+  {#if visit.isBusy && visit.state}<p class="busy">{t('demo.busy')} <small>{visit.state.is_cut ? t('demo.busy.link') : ''}</small></p>
   {:else if visit.problem}
     <p class="failed">{t(isAboutFace ? 'self.refused' : 'demo.failed')} <small lang="en">{visit.problem}</small></p>
   {/if}

@@ -39,7 +39,8 @@
     <nav aria-label={t('demo.roles')}>
       <button type="button" onclick={visit.leave}><Icon of={House} /> {t('demo.home')}</button>
       {#each mainRoles as role (role)}
-        <button type="button" aria-current={view.role === role} onclick={() => visit.enter(role)}>{t(`who.${role}`)}</button>
+        <button type="button" class={{ spare: place }} aria-current={view.role === role}
+          onclick={() => visit.enter(role)}>{t(`who.${role}`)}</button>
       {/each}
       <span></span>
       {#if !place}<Switches />{/if}
@@ -85,4 +86,11 @@
   p { margin: .1rem 0 0; font-size: .95rem; line-height: 1.25; }
   .tour button { min-height: 44px; border-color: var(--amber); background: var(--amber); color: #2b1d00; }
   iframe { display: block; width: 100%; height: 100%; border: 0; }
+  /* On a phone the steps take the place of the roles, and the text leaves the window to the console. */
+  @media (max-width: 40rem) {
+    .spare { display: none; }
+    h1, p { font-size: .85rem; }
+    .tour { flex-wrap: nowrap; gap: var(--gap); }
+    .tour button { flex: 0 0 6.5rem; gap: 0; padding-inline: .3rem; font-size: .85rem; }
+  }
 </style>

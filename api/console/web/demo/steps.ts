@@ -10,6 +10,8 @@ export type Scene = {
   text: Key
   /** Runs before the scene is shown. It does what the visitor has left undone, and its result is added to the screen's address. */
   action?: Action
+  /** How long the country needs to show what the action has done, in milliseconds. */
+  delay?: number
   role: Role
   screen: string
   search?: Search
@@ -36,7 +38,7 @@ export const steps: { id: 'name' | 'namesake' | 'cut' | 'neighbour' | 'leader'; 
     id: 'cut',
     scenes: [
       { text: 'cut.before', role: 'administrator', screen: 'today', next: 'demo.cut' },
-      { text: 'cut.noticed', action: 'cut', role: 'administrator', screen: 'today' },
+      { text: 'cut.noticed', action: 'cut', delay: 6000, role: 'administrator', screen: 'today' },
       { text: 'cut.desk', action: 'cut', role: 'edge-officer', screen: 'search', search: smuggler },
       { text: 'cut.arrest', action: 'confirm-smuggler', role: 'edge-supervisor', screen: 'second/', next: 'demo.mend' },
       { text: 'cut.after', action: 'report-smuggler', role: 'keeper', screen: 'entries/' },

@@ -59,6 +59,7 @@ class Visit {
     const scene = steps[step]!.scenes[index]!
     await runAction(index === 0 ? 'reset' : 'prepare')
     const id = scene.action ? await runAction(scene.action) : ''
+    await new Promise((resume) => setTimeout(resume, scene.delay))
     await this.show({ ...scene, screen: scene.screen + id, place: { step, scene: index } })
   })
 

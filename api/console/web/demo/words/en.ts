@@ -7,6 +7,7 @@ export default {
   'demo.enter': 'Enter',
   'demo.home': 'Start page',
   'demo.busy': 'One moment: the machines are at work…',
+  'demo.busy.link': 'After a cut, the post may take a minute to call the centre again.',
   'demo.failed': 'That did not work. Check that “vigie demo” is still running, and start the step again.',
   'demo.no_faces': 'The face models are missing, so Vigie compares only names and documents here. “make models” fetches them.',
   'demo.break': 'Put the country to the test',

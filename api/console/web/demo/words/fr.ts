@@ -5,6 +5,7 @@ export default {
   'demo.enter': 'Entrer',
   'demo.home': 'Accueil',
   'demo.busy': 'Un instant : les machines travaillent…',
+  'demo.busy.link': 'Après une coupure, le poste peut mettre une minute à rappeler le centre.',
   'demo.failed': 'Cela n’a pas abouti. Vérifiez que « vigie demo » tourne encore, puis recommencez l’étape.',
   'demo.no_faces': 'Les modèles de visage manquent : Vigie ne compare ici que les noms et les documents. « make models » les télécharge.',
   'demo.break': 'Mettre le pays à l’épreuve',

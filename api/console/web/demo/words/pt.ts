@@ -7,6 +7,7 @@ export default {
   'demo.enter': 'Entrar',
   'demo.home': 'Início',
   'demo.busy': 'Um momento: as máquinas estão a trabalhar…',
+  'demo.busy.link': 'Depois de um corte, o posto pode demorar um minuto a voltar a chamar o centro.',
   'demo.failed': 'Não resultou. Verifique se «vigie demo» ainda corre e recomece a etapa.',
   'demo.no_faces': 'Faltam os modelos de rosto: o Vigie só compara aqui nomes e documentos. «make models» descarrega-os.',
   'demo.break': 'Pôr o país à prova',
