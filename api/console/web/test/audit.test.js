@@ -2,4 +2,4 @@
 // size: large
 import { runInBrowser } from './suite.js'
 
-await runInBrowser('./everyday.js', './audit.js')
+await runInBrowser('./noted.js', './everyday.js', './audit.js')

@@ -84,7 +84,7 @@ async function download(start) {
 
 async function openPerson(name) {
   await open('nav.entries')
-  await fill({ 'entries.case': '', 'entries.words': name })
+  await fill({ 'case': '', 'entries.words': name })
   await press('table.search')
   await follow(name)
   await page.getByRole('heading', { name, level: 1 }).waitFor()
@@ -113,7 +113,7 @@ async function editPerson(tab, values, shown) {
   if (tab === 'tab.identity') await press('edit.name.add')
   await fill(values)
   await inspect(tab)
-  await press('edit.save')
+  await press('save')
   await page.getByRole('form', { name: say('edit.change') }).waitFor({ state: 'detached' })
   await see(shown ?? Object.values(values)[0])
 }
@@ -160,7 +160,7 @@ const keeper = {
     assert.equal(await (await findField('column.category')).inputValue(), '')
     await inspect('new-entry')
     await describe(page, 'Ansou XOLBADJI')
-    await fill({ 'entry.births': '03/11/1979', 'column.case_reference': `ENQ ${n}` })
+    await fill({ 'person.birth': '03/11/1979', 'column.case_reference': `ENQ ${n}` })
     await press('continue')
     if (n) {
       await press('twice.same')
@@ -190,7 +190,7 @@ const keeper = {
     await findStatus(page, 'Suspendue').waitFor()
 
     await open('nav.entries')
-    await fill({ 'entries.words': '', 'entries.case': `ENQ ${n}` })
+    await fill({ 'entries.words': '', 'case': `ENQ ${n}` })
     await press('table.search')
     await see('Cette personne')
     await changeMany('entry.withdraw', 'Retirer 1 fiche')
@@ -325,7 +325,7 @@ const administrator = {
     await press('key.add')
     assert.equal(await (await findField('role')).inputValue(), 'officer')
     await choose('role', 'auditor')
-    await answer({ 'key.label': `portique-${n}` }, 'key')
+    await answer({ 'zone.name': `portique-${n}` }, 'key')
     assert.ok(await readSecret())
     await press(new RegExp(`portique-${n}`))
     await answer()
@@ -345,7 +345,7 @@ const auditor = {
     await open('nav.log')
     await fill({ 'trail.entry': prisoners[n], reason: 'Plainte 12/2027' })
     await press('trail.go')
-    await press(/^Fiche du.*Retirée/)
+    await press(/Fiche du.*Retirée/)
     await page.getByRole('row', { name: staff.officer }).first().waitFor()
     assert.doesNotMatch(await page.locator('main').innerText(), new RegExp(prisoners[n]))
     await inspect('log')
@@ -369,7 +369,7 @@ const auditor = {
   },
   async 'Read the reports'(n) {
     await open('nav.figures')
-    await see('figures.searches')
+    await see('today.searches')
     for (const tab of ['paper.privacy', 'paper.public']) {
       await openTab(page, say(tab))
       await page.getByRole('region', { name: say(tab) }).getByText('DPAF, Sénégal').waitFor()

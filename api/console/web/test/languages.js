@@ -53,7 +53,7 @@ for (const lang of ['en', 'pt']) {
     await open('nav.entries')
     await page.getByRole('link', { name: w['edit.new'] }).click()
     await label('column.surname').fill(name)
-    await label('entry.action').selectOption('locate')
+    await label('column.action').selectOption('locate')
     for (const key of ['column.offence', 'column.legal_basis', 'column.case_reference']) await label(key).fill('DKR-2026-0012')
     await press('continue')
     await page.getByRole('heading', { name }).waitFor()

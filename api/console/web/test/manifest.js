@@ -1,6 +1,7 @@
 // Screening a carrier's manifest, and the administrators' navigation, list, dates and figures.
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
+import { post } from './border.js'
 import { accessible, fits, press, shot, sizes } from './browser.js'
 import { makeZone, scan } from './wedge.js'
 import { seated, wanted, world } from './world.js'
@@ -160,6 +161,53 @@ test('another tablet finds who waits, and takes neither a second row nor another
     assert.deepEqual(wrong, [])
     await context.close()
   }
+  await world.cluster.vigie('entry', 'withdraw', id, '--reason', 'end of the test')
+})
+
+test('a file that is chosen anew keeps a release only for its own row, and only on the same crossing', async () => {
+  const { id } = await world.cluster.entry({ names: [{ kind: 'primary', full: 'Ansou PLOVDENK' }], births: [{ date: '1969-07-21' }] })
+  const file = 'Nom;Prénom;Naissance\nPLOVDENK;Ansou;21/07/1969\nPLOVDENK;Ansou;21/07/1969\nXOBUS;Awa;17/05/1984'
+  const { page, context, wrong } = await seated('manifest.awa')
+  const supervisor = await seated('manifest.moussa', { role: 'supervisor' })
+  async function chooseAnew(content) {
+    await page.reload()
+    await screen(page, content)
+  }
+  await open(page, 'Manifeste')
+  await screen(page, file)
+  await page.getByRole('link', { name: 'Voir le premier' }).click()
+  const referred = page.waitForResponse('**/v1/adjudications')
+  await press(page, 'Envoyer en deuxième ligne')
+  const record = await (await referred).json()
+  await page.getByText('Données du voyageur jointes').waitFor()
+  await page.getByRole('link', { name: 'Retour au manifeste' }).click()
+  await post(supervisor.page, `adjudications/${record.id}/verdicts`, { verdict: 'not_same_person', grounds: ['fingerprints'] })
+  const freed = page.locator('ul.done li', { hasText: new RegExp(`${record.stop.ticket}[^]*Nº 1,[^]*Autre personne`) })
+  await freed.waitFor()
+  page.on('dialog', (question) => question.accept())
+
+  for (let round = 0; round < 2; round++) {
+    await chooseAnew(file)
+    await page.getByRole('group', { name: /déjà été contrôlé.*même passage/ }).waitFor()
+    await accessible(page, 'a file that was screened before')
+    await shot(page, 'manifest-known')
+    await press(page, 'Oui : reprendre les décisions')
+    await freed.waitFor()
+    assert.match(await page.locator('ul.refer').innerText(), /Nº 2,/)
+  }
+  await shot(page, 'manifest-freed')
+  assert.doesNotMatch(await page.evaluate(() => JSON.stringify([localStorage, sessionStorage])), /PLOVDENK|XOBUS/i)
+
+  const bothOpen = page.getByRole('heading', { name: 'À orienter (2)' })
+  await chooseAnew(`${file}\nXOTAG;Binta;03/02/1990`)
+  await bothOpen.waitFor()
+  await chooseAnew(file)
+  await press(page, 'Non : nouveau passage')
+  await bothOpen.waitFor()
+  await chooseAnew(file)
+  await bothOpen.waitFor()
+  assert.deepEqual(wrong, [])
+  await Promise.all([context.close(), supervisor.context.close()])
   await world.cluster.vigie('entry', 'withdraw', id, '--reason', 'end of the test')
 })
 

@@ -25,7 +25,7 @@ test('an entry is described, checked against the list, activated, suspended and 
   await press(page, 'Infraction')
   assert.equal(await page.getByLabel('Infraction').evaluate((e) => e === document.activeElement), true)
   await describe(page, 'Umaro BALDE')
-  await page.getByLabel('Naissance', { exact: true }).fill('1980')
+  await page.getByLabel('Date de naissance', { exact: true }).fill('1980')
   await page.setInputFiles('input[type=file]', portraits[2])
   await page.getByText('Cette photo convient.').waitFor()
   await pictures(page, 'new')

@@ -33,6 +33,8 @@ test('a mistyped service is flagged until its account is corrected, and a new po
   const dialog = page.getByRole('dialog')
   for (const name of ['Karang', 'Douanes']) await dialog.locator(`datalist option[value=${name}]`).waitFor({ state: 'attached' })
   await dialog.getByLabel('Service', { exact: true }).fill('douanes')
+  await dialog.getByLabel('Poste', { exact: true }).fill('karâng')
+  await dialog.getByText(/C’est le poste «\sKarang\s», écrit autrement/).waitFor()
   await dialog.getByLabel('Poste', { exact: true }).fill('Karan')
   await dialog.getByText('Ce nom est nouveau').waitFor()
   await press('Enregistrer')

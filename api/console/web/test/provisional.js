@@ -16,7 +16,7 @@ test('a post that is cut off shows its own copy, keeps a new entry to itself, an
     await page.getByRole('link', { name: 'Nouvelle fiche' }).click()
     await page.getByText('La fiche vaudra ici seulement').waitFor()
     await describe(page, 'Boubacar TRAORÉ')
-    await page.getByLabel('Naissance', { exact: true }).fill('vers 1980')
+    await page.getByLabel('Date de naissance', { exact: true }).fill('vers 1980')
     await press(page, 'Chercher à ce poste seul')
     await page.getByRole('row', { name: /Boubacar TRAORÉ/ }).waitFor()
     await openList(page)

@@ -182,6 +182,22 @@ test('skipped and dismissed leads stand apart, and one tap agrees or reopens', a
   await button(same).waitFor()
 })
 
+test('a discreet check stands in a group of its own, and is not counted among the travellers', async () => {
+  await visit()
+  const waiting = page.getByRole('heading', { name: /^En attente/ })
+  const before = [await page.locator('h1').innerText(), await waiting.innerText()]
+  await meet('Zephyrin Okwalt', { action: 'discreet_check' })
+  const group = page.locator('h2:has-text("À décider sans le voyageur") + ul')
+  await group.getByRole('link', { name: /^Voyageur.*Piste.: Zephyrin Okwalt.*Contrôle discret/ }).click()
+  assert.deepEqual([await page.locator('h1').innerText(), await waiting.innerText()], before)
+  await record.getByText(/^Pourquoi.: /).waitFor()
+  await inspect('discreet')
+  await button(another).click()
+  await page.getByLabel('Document examiné').check()
+  await button('Enregistrer le verdict').click()
+  await group.waitFor({ state: 'detached' })
+})
+
 test('an ending points to another lead of the same search', async () => {
   const other = await world.cluster.entry({ names: [{ kind: 'primary', full: 'Gontran Hyxpeld' }], births: [{ date: '1979-04-23' }] })
   const lead = await meet('Gontran Hyxpeld')

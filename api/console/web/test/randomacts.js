@@ -86,7 +86,10 @@ async function screenManifest(story, passengers) {
   const buffer = Buffer.from(['Nom;Prénom;Date de naissance', ...rows].join('\n'))
   await page.locator('.manifest input[type=file]').setInputFiles({ name: 'bac.csv', mimeType: 'text/csv', buffer })
   await press(page, 'Contrôler les voyageurs')
-  await page.getByRole('button', { name: 'Imprimer' }).waitFor()
+  const [print, newCrossing] = ['Imprimer', 'Non : nouveau passage'].map((name) => page.getByRole('button', { name }))
+  await print.or(newCrossing).waitFor()
+  if (await newCrossing.isVisible()) await newCrossing.click() // So no earlier decision may count.
+  await print.waitFor()
   story.screen = 'manifest'
 }
 

@@ -35,7 +35,7 @@ async function tryAlarm(t, page, findStep) {
   await page.getByText(fr['alarm.nobody']).waitFor()
   await page.getByLabel('Destinataires').fill('chef@police.example')
   await page.getByLabel('Serveur de courrier', { exact: true }).fill(`127.0.0.1:${server.address().port}`)
-  await press(page, fr['edit.save'])
+  await press(page, fr['save'])
   await page.getByText(fr['settings.saved']).waitFor()
   await press(page, fr['alarm.test'])
   await page.getByText(/chef@police.example n’a pas reçu.*closed today/).waitFor()

@@ -28,7 +28,8 @@ async function inspectSizes(name, fullPage = true) {
 async function typeWarrant(reference) {
   await visit('entries/new')
   const typed = {
-    'Nom de famille': 'WXOSPECIMEN', Prénoms: 'Tartaglia', Naissance: '14/03/1987', Infraction: 'Trafic', 'Base légale': 'Mandat 12',
+    'Nom de famille': 'WXOSPECIMEN', Prénoms: 'Tartaglia', 'Date de naissance': '14/03/1987', Infraction: 'Trafic',
+    'Base légale': 'Mandat 12',
     'Référence de l’affaire': reference,
   }
   for (const [label, text] of Object.entries(typed)) await findField(label).fill(text)
@@ -40,11 +41,11 @@ test('a fault stands at its field, and saving runs the check on a draft that ale
   await typeWarrant('DKR-1')
   assert.equal(await page.locator('main details').count(), 0)
   await inspectSizes('warrant-form')
-  await findField('Naissance').fill('31/02/1988')
+  await findField('Date de naissance').fill('31/02/1988')
   await findButton('Continuer').click()
   await page.locator('[aria-invalid]').waitFor()
   await inspectSizes('warrant-fault')
-  await findField('Naissance').fill('14/03/1987')
+  await findField('Date de naissance').fill('14/03/1987')
   await findButton('Continuer').click()
   await page.getByText('Aucune fiche active ne ressemble').waitFor()
   await inactive.waitFor()

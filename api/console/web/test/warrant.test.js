@@ -2,4 +2,4 @@
 // size: medium
 import { runInBrowser } from './suite.js'
 
-await runInBrowser('./warrant.js')
+await runInBrowser('./findable.js', './warrant.js')

@@ -1,5 +1,6 @@
 // What can be told without a browser: words and size.
 import assert from 'node:assert/strict'
+import { globSync, readFileSync } from 'node:fs'
 import { readdir, readFile } from 'node:fs/promises'
 import { join, resolve } from 'node:path'
 import { test } from 'node:test'
@@ -118,6 +119,14 @@ test('whatever can stand in the log has words here', async () => {
   }
   assert.ok(found.length > 75, `${found.length} operations found`)
   assert.deepEqual(found.filter((id) => !(`operation.${id}` in fr)), [])
+})
+
+test('the reasons that Vigie stores by itself are translated as its code writes them', async () => {
+  const files = globSync('{api/internal,cluster,cmd,node}/**/*.go', { cwd: root }).filter((file) => !file.endsWith('_test.go'))
+  const code = files.map((file) => readFileSync(join(root, file), 'utf8')).join()
+  const table = await readFile(join(root, 'internal/texts/console/noted.tsv'), 'utf8')
+  const parts = table.trimEnd().split('\n').slice(1).flatMap((row) => row.split('\t')[0].split(/\{\w+\}/))
+  assert.deepEqual(parts.filter((part) => !code.includes(part)), [])
 })
 
 test('the sign-in is painted within 2 s at 400 kbit/s and 400 ms', async () => {

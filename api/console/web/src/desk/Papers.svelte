@@ -39,7 +39,7 @@
   <div class="field">
     <label for="sex">{t('papers.sex')}</label>
     <select id="sex" bind:value={traveller.form.sex}>
-      <option value="">{t('papers.sex.unknown')}</option>
+      <option value="">{t('unknown')}</option>
       {#each ['F', 'M', 'X'] as const as sex (sex)}<option value={sex}>{t(`papers.sex.${sex}`)}</option>{/each}
     </select>
   </div>

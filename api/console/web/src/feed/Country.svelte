@@ -29,7 +29,7 @@
         {#if own.fingerprint}<p>{t('country.fingerprint')}</p><p class="secret">{own.fingerprint}</p>{/if}
         {#if own.card}<details><summary>{t('country.card')}</summary><pre>{own.card}</pre></details>{/if}
         <div class="does">
-          <Act label={t(own.set_up ? 'country.change' : 'country.setup')} go={t('edit.save')} prepare={() => (form = fillForm(own))} {body}
+          <Act label={t(own.set_up ? 'country.change' : 'country.setup')} go={t('save')} prepare={() => (form = fillForm(own))} {body}
             {done} send={({ header, signal }) => answer(api.PUT('/v1/country', { params: { header }, body, signal }))}>
             <Input label={t('country.name')} at="/name" bind:value={form.name} maxlength={200} />
             <Input label={t('country.addresses')} at="/addresses" rows={2} bind:value={form.addresses} hint={t('country.addresses.hint')} />

@@ -1,7 +1,6 @@
 <script lang="ts">
-  import { answer, api, Note, Progress, Row, type Schemas, Sending, t } from '../office/kit'
+  import { answer, api, Note, Problem, Progress, Row, type Schemas, Sending, t } from '../office/kit'
   import { save } from '../audit/log/save'
-  import Problem from '../ui/Problem.svelte'
 
   // Downloads the courier's file for a partner, and says what it holds.
   let { country }: { country: string } = $props()

@@ -27,7 +27,7 @@
   const hasReturned = $derived(!!(returned.value?.items.length || returned.value?.unsettled || returned.value?.differences))
   const tabs: [string, string][] = $derived([
     ['', common('nav.partners')], ['rules', t('policy.title')], ['limits', t('terms.limits')], ['country', t('country.title')],
-    ['restore', join(t('returned.title'), hasReturned && t('fleet.trouble'))],
+    ['restore', join(t('returned.title'), hasReturned && t('unit.trouble'))],
   ])
   $effect(() => void (code && begin()))
   // A colleague may have added the country since the list was read.

@@ -7,7 +7,7 @@
 
   let { returned, done }: { returned: Reading<Schemas['ReturnedList']>; done: () => unknown } = $props()
   const more = new Sending()
-  const heads = $derived([t('returned.record'), t('returned.from'), t('today.tasks')])
+  const heads = $derived([t('returned.record'), t('family.source'), t('today.tasks')])
   const nameOf = (who: string) => (who.startsWith('post/') ? who.slice('post/'.length) : country(who))
   const joinNames = (all: string[]) => all.map(nameOf).join(', ')
 

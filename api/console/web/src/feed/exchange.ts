@@ -27,7 +27,7 @@ export const countUnconfirmed = ({ sending }: Partner) =>
 
 /** Puts the state of the exchange into a word and a colour. */
 export function judgePartner(partner: Partner, isPaused: boolean): { tone: Tone; state: string } {
-  if (listTrouble(partner).length) return { tone: 'warn', state: t('fleet.trouble') }
+  if (listTrouble(partner).length) return { tone: 'warn', state: t('unit.trouble') }
   if (isPaused) return { tone: 'warn', state: t('terms.paused') }
   const isBehind = countUnconfirmed(partner) || partner.receiving?.behind || partner.sending?.unfinished
   return isBehind ? { tone: 'calm', state: t('partner.moving') } : { tone: 'good', state: t('node.fresh') }

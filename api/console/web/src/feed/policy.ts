@@ -31,5 +31,5 @@ export function changePolicy({ revision, grants, caveats, services }: Policy, ch
   const body = { revision, grants, caveats, services, ...change }
   const send = ({ header, signal }: { header: { 'Idempotency-Key': string }; signal: AbortSignal }) =>
     answer(api.PUT('/v1/sharing-policy', { params: { header }, body, signal }))
-  return { go: t('edit.save'), body, check: () => confirmCost({ policy: body }), send }
+  return { go: t('save'), body, check: () => confirmCost({ policy: body }), send }
 }

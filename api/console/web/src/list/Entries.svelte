@@ -63,7 +63,7 @@
   ] as const)
   const columns = $derived([
     { head: t('entries.person'), sort: 'name' },
-    { head: t('entries.case'), sort: 'case_reference' },
+    { head: t('case'), sort: 'case_reference' },
     { head: t('column.status') },
     { head: t('entries.review'), sort: 'review_by' },
     { head: t('column.expires_at'), sort: 'expires_at' },
@@ -140,7 +140,7 @@
   {#if mayWrite || (session.may('provisional.write') && !session.me?.stamp.connected)}
     <a class="button main" href={to('entries', 'new')}>{t('edit.new')}</a>
   {/if}
-  <ActionMenu items={menu} label={t('person.acts')} />
+  <ActionMenu items={menu} label={t('acts')} />
 </Head>
 {#if place.filters.batch}
   <Note tone="calm">{t('many.written')} <a class="back" href={to('entries')}>{t('many.everybody')}</a></Note>
@@ -154,7 +154,7 @@
     {#if place.typed.trim()}
       <Input label={t('reason')} at="/reason" bind:value={place.filters.reason} maxlength={500} title={t('reason.hint')} />
     {/if}
-    <Input label={t('entries.case')} at="/case" bind:value={place.filters.case} maxlength={200} onchange={() => place.reload?.()} />
+    <Input label={t('case')} at="/case" bind:value={place.filters.case} maxlength={200} onchange={() => place.reload?.()} />
     <Input label={t('column.status')} at="/status" bind:value={place.filters.status}
       options={[any, ...statuses.map((s) => [s, t(`status.${s}`)] as const)]} />
     <Input label={t('column.category')} at="/category" bind:value={place.filters.category} options={[any, ...listCategories()]} />
@@ -162,7 +162,7 @@
       <Input label={t('entries.origin')} at="/origin" bind:value={place.filters.origin}
         options={[any, ...origins.map((code) => [code, country(code)] as const)]} />
     {/if}
-    <Input label={t('entries.due')} at="/due" bind:value={place.filters.due} options={dueChoices} />
+    <Input label={t('unit.trouble')} at="/due" bind:value={place.filters.due} options={dueChoices} />
   {/snippet}
   {#snippet actions()}{@render acts()}{/snippet}
   {#snippet links()}

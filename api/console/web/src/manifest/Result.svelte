@@ -90,8 +90,8 @@
 <p class="hint id">{t('manifest.record', { at: moment(screening.startedAt), who: session.me?.name ?? '', id: result.id })}</p>
 {#if !screening.running}
   <div class="actions">
-    <button type="button" onclick={() => print()}>{t('manifest.print')}</button>
-    <button type="button" class={{ main: !next && screening.missing }} onclick={() => screening.start()}>{t('manifest.again')}</button>
+    <button type="button" onclick={() => print()}>{t('print')}</button>
+    <button type="button" class={{ main: !next && screening.missing }} onclick={() => screening.start(true)}>{t('manifest.again')}</button>
     <button type="button" class={{ main: !next && !screening.missing }}
       onclick={() => (screening.open.length || screening.missing ? (asksToLeave = true) : leave())}>{t('manifest.another')}</button>
   </div>

@@ -48,7 +48,7 @@
   {#each persons as person (person[0].entry_id)}
     {const [candidate] = $derived(person)}
     {const warrants = $derived(person.map((one) => ({ candidate: one, record: verdicts[one.entry_id]?.record })))}
-    <p>{t('manifest.lead')}{colon()}<bdi>{candidate.names[0]?.full ?? word('category', candidate.category)}</bdi></p>
+    <p>{t('lead')}{colon()}<bdi>{candidate.names[0]?.full ?? word('category', candidate.category)}</bdi></p>
     <Evidence persons={[candidate.person]} part="doubts" />
     {#each warrants as warrant (warrant.candidate.entry_id)}<Action {...warrant} />{/each}
     <Warnings {warrants} />

@@ -1,12 +1,12 @@
 <script lang="ts">
-  import { Icon, Problem } from '../shell/kit'
+  import { Icon, moment, Problem } from '../shell/kit'
   import { screening, usualReason } from './screening.svelte'
   import { t } from './words'
 
   function choose(e: Event & { currentTarget: HTMLInputElement }) {
     screening.file = e.currentTarget.files?.[0] ?? screening.file
     screening.obstacle = ''
-    screening.problem = null
+    screening.problem = screening.earlier = undefined
     e.currentTarget.value = '' // The same file can be chosen again after it was corrected.
   }
 
@@ -41,6 +41,14 @@
   </div>
   {#if screening.obstacle}<p class="problem" role="alert"><Icon /> {t(`manifest.${screening.obstacle}`)}</p>{/if}
   <Problem of={screening.problem} />
-  <button class="main" aria-disabled={screening.running}>{t(screening.running ? 'verdict.sending' : 'manifest.start')}</button>
+  {#if screening.earlier}
+    <fieldset class="actions" tabindex="-1" {@attach (question) => question.focus()}>
+      <legend>{t('manifest.known', { at: moment(screening.earlier) })}</legend>
+      <button type="button" onclick={() => screening.start(false)}>{t('manifest.known.no')}</button>
+      <button type="button" onclick={() => screening.start(true)}>{t('manifest.known.yes')}</button>
+    </fieldset>
+  {:else}
+    <button class="main" aria-disabled={screening.running}>{t(screening.running ? 'verdict.sending' : 'manifest.start')}</button>
+  {/if}
   {#if screening.running}<button type="button" class="quiet" onclick={() => screening.stop()}>{t('interrupt')}</button>{/if}
 </form>

@@ -2,6 +2,7 @@ import { base64 } from '../camera/photo'
 import { traveller } from '../desk/traveller.svelte'
 import { nameStop } from '../lead/check.svelte'
 import { Refused, type Schemas, session, Unreachable } from '../shell/kit'
+import { digestFile, findCrossing, followRecords, noteRecords } from './crossing'
 import { openStates, Passenger } from './passenger.svelte'
 import { streamParts } from './stream'
 import { t } from './words'
@@ -10,19 +11,20 @@ import { t } from './words'
 const maxBytes = 8 << 20
 
 /** Gives the reason that counts when none was typed. */
-export const usualReason = () => [t('manifest.reason.usual'), session.me?.post].filter(Boolean).join(', ')
+export const usualReason = () => [t('nav.manifest'), session.me?.post].filter(Boolean).join(', ')
 
 /**
  * Gives the passenger of a row that was just screened. What was done about the row on this tablet stays, unless there is a new lead.
- * Otherwise the row follows the ticket that the node knows for its papers, unless another row has that ticket.
+ * Otherwise the row follows its records of this crossing, or the ticket that the node knows for its papers unless another row has it.
  */
-function renewPassenger(fresh: Passenger, all: Passenger[]): Passenger {
+function renewPassenger(fresh: Passenger, all: Passenger[], digest: string): Passenger {
   const before = all[fresh.row.position - 1]
   if (before && (before.isTreated || before === traveller.origin) && fresh.isCoveredBy(before.check)) {
     fresh.screened.leave(before.check)
     return before
   }
   before?.screened.leave(fresh.screened)
+  followRecords(digest, fresh)
   const isFree = (ticket?: string) => all.every((other) => other === before || other.ticket !== ticket)
   const own = fresh.screened.earlier.filter((referral) => referral.same_papers && isFree(referral.ticket)).at(-1)
   if (own) fresh.screened.joinStop(nameStop(own))
@@ -32,6 +34,9 @@ function renewPassenger(fresh: Passenger, all: Passenger[]): Passenger {
 /** The manifest that is being screened, and its result. It outlives the lock screen and is never stored. */
 class Screening {
   file = $state.raw<File | null>(null)
+  digest = ''
+  /** When the same file was screened before. A ferry may send one list for many crossings, so the officer is asked. */
+  earlier = $state<string>()
   reason = $state('')
   dateOrder = $state<'' | 'dmy' | 'mdy'>('')
   running = $state(false)
@@ -59,7 +64,7 @@ class Screening {
   }
 
   /** Sends the file and collects the result. Passengers that have come stay on the screen when the answer breaks off. */
-  async start() {
+  async start(isSameCrossing?: boolean) {
     const { file } = this
     if (this.running) return
     this.obstacle = !file ? 'nofile' : file.size > maxBytes ? 'large' : ''
@@ -70,8 +75,11 @@ class Screening {
     this.running = true
     try {
       const content = await base64({ bytes: file }).catch(() => '')
-      if (content) await this.collect(content, call.signal)
-      else this.obstacle = 'unread'
+      this.digest = await digestFile(content)
+      this.earlier = isSameCrossing === undefined ? await findCrossing(this.digest) : undefined
+      if (!isSameCrossing && !this.earlier) sessionStorage.removeItem(this.digest)
+      if (!content) this.obstacle = 'unread'
+      else if (!this.earlier) await this.collect(content, call.signal)
     } catch (e) {
       if (e instanceof Refused && e.problem.code === 'unauthenticated') session.ended()
       if (!call.signal.aborted) this.problem = e
@@ -87,7 +95,7 @@ class Screening {
       if (signal.aborted) return
       if (!this.progress) this.startedAt = Date.now()
       const passengers = [...this.passengers]
-      for (const row of part.travellers) passengers[row.position - 1] = renewPassenger(new Passenger(row, reason), passengers)
+      for (const row of part.travellers) passengers[row.position - 1] = renewPassenger(new Passenger(row, reason), passengers, this.digest)
       this.passengers = passengers
       this.progress += part.travellers.length
       this.result = part
@@ -107,7 +115,7 @@ class Screening {
     this.stop()
     for (const passenger of this.passengers) passenger.screened.leave()
     this.passengers = []
-    traveller.origin = undefined
+    traveller.origin = this.earlier = undefined
     this.result = this.problem = null
     this.file = null
     this.reason = this.dateOrder = this.obstacle = ''
@@ -115,5 +123,8 @@ class Screening {
 }
 
 export const screening = new Screening()
+$effect.root(() => {
+  $effect(() => noteRecords(screening.digest, screening.passengers))
+})
 session.onwipe.add(() => screening.clear())
 session.describeOpenWork = () => (screening.open.length ? t('manifest.loss', { n: screening.open.length }) : '')

@@ -28,7 +28,7 @@
     {#if found.specimen}<Tag tone="warn">{t('card.specimen')}</Tag>{/if}
     <dl class="read">
       <div><dt>{t('objects.person')}</dt><dd><bdi>{person.filter(Boolean).join(' · ')}</bdi></dd></div>
-      <div><dt>{t('objects.owner')}</dt><dd>{country(found.origin.country)}, {found.origin.authority}</dd></div>
+      <div><dt>{t('owner')}</dt><dd>{country(found.origin.country)}, {found.origin.authority}</dd></div>
     </dl>
     <Warnings warrants={[{ candidate: found }]} part="rest" />
     {#if found.object.kind === 'boat'}<p class="hint">{t('objects.spelling')}</p>{/if}

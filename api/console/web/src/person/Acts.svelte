@@ -72,7 +72,7 @@
 
 <div class="does">
   {#if mayChange(entry)}
-    <ActionMenu {items} label={t('person.acts')} />
+    <ActionMenu {items} label={t('acts')} />
   {:else if isForeign(entry) && session.may('cluster.manage')}
     <Decide id={entry.id} name={entry.names[0]?.full ?? entry.id} decision="refuse"
       done={() => (location.hash = to('partners', entry.origin.country))} />

@@ -1,6 +1,6 @@
 <script lang="ts">
   import {
-    answer, api, Card, Differences, Fault, knowPeople, listed, moment, Reading, type Schemas, Sending, Shown, t, who, word,
+    answer, api, Card, Differences, Fault, knowPeople, listed, moment, Reading, type Schemas, Sending, Shown, t, who, word, wordReason,
   } from '../office/kit'
   import { differences, type Said } from './told'
 
@@ -40,7 +40,7 @@
           {const different = $derived(told(c))}
           <li>
             <p><strong>{t(`change.${c.operation}`)}</strong> · {moment(c.at)} · <bdi>{c.by_login ?? who(c.by)}</bdi></p>
-            {#if c.reason}<p>{t('history.reason')} <bdi>{c.reason}</bdi></p>{/if}
+            {#if c.reason}<p>{t('history.reason')} <bdi>{wordReason(c.reason)}</bdi></p>{/if}
             {#if different.length}<Differences of={different} />
             {:else if c.fields.length}<p class="note">{listed(c.fields.map((f) => word('column', f.field)))}</p>{/if}
           </li>

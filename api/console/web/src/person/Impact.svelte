@@ -16,7 +16,7 @@
   const secondTap = 800
   let isUnread = $state(false)
   const looking = new Sending()
-  let reason = $state(t('impact.reason'))
+  let reason = $state(t('operation.entryImpact'))
   let impact = $state.raw<Schemas['Impact'] | null>(null)
 
   async function look() {

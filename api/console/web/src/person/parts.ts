@@ -3,14 +3,14 @@ import { descriptionKeys } from '../lib/description'
 /** The tabs in which a warrant is read and changed, each with the keys of the fields that it shows. */
 export const parts = {
   identity: [
-    'column.names', 'entry.births', 'column.father', 'column.mother', 'papers.sex', 'column.nationalities',
+    'column.names', 'person.birth', 'column.father', 'column.mother', 'papers.sex', 'column.nationalities',
     ...descriptionKeys.map((key) => `column.${key}`),
   ],
   documents: ['nav.documents'],
   objects: ['entry.objects'],
   warrant: [
-    'column.status', 'column.category', 'entry.action', 'column.warnings', 'column.contact', 'column.caveats', 'column.offence',
-    'column.legal_basis', 'column.case_reference', 'entry.issued', 'column.review_by', 'column.expires_at', 'entry.extensions',
+    'column.status', 'column.category', 'column.action', 'column.warnings', 'column.contact', 'column.caveats', 'column.offence',
+    'column.legal_basis', 'column.case_reference', 'column.issued', 'column.review_by', 'column.expires_at', 'entry.extensions',
     'entry.facts', 'column.assessments',
   ],
   sharing: ['column.releasable_to'],

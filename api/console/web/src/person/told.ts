@@ -21,7 +21,7 @@ const paper = (d: Schemas['Document']) => ({
 
 /** Names an entry by its person or, while the owner is unknown, by its vehicle, boat or phone. */
 export function nameEntry({ names, objects }: Pick<Said, 'names' | 'objects'>): string {
-  return names?.[0]?.full ?? (objects?.[0] ? `${t(`object.${objects[0].kind}`)} ${objects[0].value}` : t('entries.unnamed'))
+  return names?.[0]?.full ?? (objects?.[0] ? `${t(`object.${objects[0].kind}`)} ${objects[0].value}` : t('lead.nameless'))
 }
 
 /** Whether an entry has objects, and nothing with which a traveller could be compared. */
@@ -33,7 +33,7 @@ export function told(e: Said): Told[] {
   const all: [Key, Line[]][] = [
     ['column.status', e.status ? [{ text: t(`status.${e.status}` as Key) }] : []],
     ['column.names', (e.names ?? []).map((n) => ({ text: n.full, note: n.kind === 'primary' ? undefined : t(`name.${n.kind}`) }))],
-    ['entry.births', (e.births ?? []).map((b) => ({ text: range(b) }))],
+    ['person.birth', (e.births ?? []).map((b) => ({ text: range(b) }))],
     ['column.father', some(e.parents?.father)],
     ['column.mother', some(e.parents?.mother)],
     ['papers.sex', e.sex ? [{ text: t(`sex.${e.sex}`) }] : []],
@@ -43,14 +43,14 @@ export function told(e: Said): Told[] {
     ['entry.objects', (e.objects ?? []).map((o) => ({ text: o.value, note: t(`object.${o.kind}`) }))],
     ['group.photo', e.faces?.length ? [{ text: String(e.faces.length) }] : []],
     ['column.category', e.category ? [{ text: t(`category.${e.category}`) }] : []],
-    ['entry.action', e.action ? [{ text: t(`action.${e.action}`) }] : []],
+    ['column.action', e.action ? [{ text: t(`action.${e.action}`) }] : []],
     ['column.warnings', many(e.warnings?.map((w) => t(`entry.warning.${w}`)))],
     ['column.contact', some(e.contact)],
     ['column.caveats', many(e.caveats)],
     ['column.offence', some(e.offence)],
     ['column.legal_basis', some(e.legal_basis)],
     ['column.case_reference', some(e.case_reference)],
-    ['entry.issued', e.issued ? [{ text: day(e.issued) }] : []],
+    ['column.issued', e.issued ? [{ text: day(e.issued) }] : []],
     ['column.review_by', e.review_by ? [{ text: day(e.review_by) }] : []],
     ['column.expires_at', e.expires_at ? [{ text: day(e.expires_at) }] : []],
     ['entry.extensions', (e.extensions ?? []).map((x) => ({ text: x.assessment, note: t('entry.extended', { at: day(x.at), until: day(x.expires_at) }) }))],

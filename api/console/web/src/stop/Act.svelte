@@ -46,7 +46,7 @@
         {isBusy ? t('verdict.sending') : label}
       </button>
     {/if}
-    <button type="button" class="quiet" onclick={cancel}>{t('clear.cancel')}</button>
+    <button type="button" class="quiet" onclick={cancel}>{t('cancel')}</button>
   </Actions>
 </form>
 

@@ -37,7 +37,7 @@
     </button>
   </Actions>
 {:else}
-  <Act title={t(known ? 'clear.forget' : 'clear.title')} label={t(known ? 'clear.forget' : 'clear.go')} isBusy={form.busy}
+  <Act title={t(known ? 'clear.forget' : 'clear.title')} label={t(known ? 'clear.forget' : 'save')} isBusy={form.busy}
     problem={form.problem} save={() => (known ? one.forget() : one.clear())} cancel={() => one.closeActs()}>
     {#if !known}
       <p>{t('clear.why')}</p>
@@ -57,7 +57,7 @@
       <p class="hint" id="clear-misused-more">{t('clear.misused.hint')}</p>
     {/if}
     <div class="field">
-      <label for="clear-reason">{t('clear.reason')}</label>
+      <label for="clear-reason">{t('why.reason')}</label>
       <input id="clear-reason" bind:value={form.reason} required minlength="10" maxlength="300" aria-describedby="clear-reason-more" />
       <p class="hint" id="clear-reason-more">{t('clear.reason.hint')}</p>
     </div>

@@ -1,6 +1,6 @@
 <!-- The traveller beside the listed person: both faces, one row for each thing compared, and all else that speaks for him. -->
 <script lang="ts">
-  import { Phone } from 'lucide'
+  import { Info, Phone } from 'lucide'
   import type { Snippet } from 'svelte'
   import ComparisonTable from '../lead/details/ComparisonTable.svelte'
   import Evidence from '../lead/Evidence.svelte'
@@ -27,11 +27,12 @@
     faces: Schemas['ListedPhoto'][]
     photos: AttachedPhoto[]
     receipt?: string
+    rule?: Schemas['Adjudication']['rule']
     /** Once the traveller is decided on, the faces give room to the next step on a phone. */
     isDecided: boolean
     children: Snippet
   }
-  let { record, screen, subject, known = [], evidence = [], rows, faces, photos, receipt, isDecided, children }: Props = $props()
+  let { record, screen, subject, known = [], evidence = [], rows, faces, photos, receipt, rule, isDecided, children }: Props = $props()
   const now = $derived(readFacts(record))
   const table = $derived([...makeFaceRow(record, evidence, faces.length > 0 && rows.length > 0), ...convertRows(rows)])
   const warrants = $derived(record.view?.warrants?.filter((warrant) => warrant.same_person).length ?? 0)
@@ -66,6 +67,7 @@
   <div class="table">
     {#if table.length}<ComparisonTable rows={table} />{/if}
     <Evidence persons={listUnshownEvidence(record, evidence, rows)} />
+    {#if rule}<Line icon={Info}>{advice(rule.text)}</Line>{/if}
   </div>
   <div class="facts">
     {@render children()}

@@ -32,7 +32,7 @@
       <label>
         {t('papers.sex')}
         <select bind:value={typed.sex}>
-          {#each ['', 'F', 'M', 'X'] as const as sex (sex)}<option value={sex}>{t(`papers.sex.${sex || 'unknown'}`)}</option>{/each}
+          {#each ['', 'F', 'M', 'X'] as const as sex (sex)}<option value={sex}>{t(sex ? `papers.sex.${sex}` : 'unknown')}</option>{/each}
         </select>
       </label>
       <label>{t('papers.nationality')}<input bind:value={typed.nationality} maxlength="3" /></label>

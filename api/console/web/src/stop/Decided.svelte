@@ -1,6 +1,5 @@
 <!-- The decided stops, and the way to one by its ticket or its case. -->
 <script lang="ts" module>
-  import { answer, api, type Schemas } from '../lib/api'
   import { makeSearchHeader, Place, type Query } from '../office/table/place.svelte'
 
   const place = new Place<Schemas['Adjudication'], { status: string; days: string }>({ status: '', days: '30' })
@@ -14,16 +13,16 @@
   import Input from '../office/parts/Input.svelte'
   import DataTable from '../office/table/DataTable.svelte'
   import { t } from '../office/words'
-  import { begin, Icon, moment, to } from '../shell/kit'
+  import { answer, api, begin, Icon, moment, type Schemas, to } from '../shell/kit'
   import { nameStatus } from './names'
 
   const verdicts = ['confirmed', 'not_same_person', 'inconclusive'] as const
   const columns = $derived([
     { head: t('decided.ticket'), sort: 'ticket' },
     { head: t('decided.date'), sort: 'searched_at' },
-    { head: t('account.post'), sort: 'post' },
+    { head: t('post'), sort: 'post' },
     { head: t('decided.entry') },
-    { head: t('entries.case') },
+    { head: t('case') },
     { head: t('decided.outcome') },
   ])
   const outcomes = $derived([

@@ -15,7 +15,7 @@
     [t('zone.birth'), wordBirths(entry.births).join(' ; ')],
     [t('papers.nationality'), entry.nationalities?.map(country).join(', ')],
     [t('zone.number'), documents?.join(' ; ')],
-    [t('record.case'), entry.case_reference || t('record.unshared')],
+    [t('case'), entry.case_reference || t('record.unshared')],
   ])
 </script>
 

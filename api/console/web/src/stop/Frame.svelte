@@ -49,7 +49,7 @@
         {#if isSpecimen(record)}<Tag tone="plain">{t('card.specimen')}</Tag>{/if}
       </div>
     </div>
-    {#if items.length}<ActionMenu {items} label={t('record.menu')} />{/if}
+    {#if items.length}<ActionMenu {items} label={t('acts')} />{/if}
   </header>
   <Steps steps={steps.map((step) => t(`step.${step}`))} {reached} label={t('step.label')} done={t('step.done')} />
   {@render children()}

@@ -28,5 +28,6 @@
 <style>
   h2 { margin: var(--pad) var(--gap) .2rem; font-size: .92rem; line-height: 1.25; }
   ul { margin: 0; padding: 0; list-style: none; }
+  li + li { border-top: 1px solid var(--rule); }
   button { min-height: 44px; font-size: var(--text-small); }
 </style>

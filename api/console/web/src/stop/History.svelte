@@ -3,7 +3,7 @@
   import { Search } from 'lucide'
   import Evidence from '../lead/Evidence.svelte'
   import { verdictIcons } from '../lead/verdict.svelte'
-  import { advice, colon, listed, moment, type Schemas, session, Tag } from '../shell/kit'
+  import { colon, listed, moment, type Schemas, session, Tag } from '../shell/kit'
   import Custody from './Custody.svelte'
   import Event from './Event.svelte'
   import Events from './Events.svelte'
@@ -29,7 +29,6 @@
 
 <Events title={t('record.search')}>
   <Event icon={Search} what={t(`card.band.${record.band}`) + kinds} by={sign(searcher, record.post, record.searched_at)}>
-    {#if record.rule}<p>{advice(record.rule.text)}</p>{/if}
     <Evidence persons={one.evidence} part="rest" />
   </Event>
 </Events>

@@ -15,9 +15,9 @@
 
 {#if choices.length > 1 || postFilter.post}
   <div class="post-choice">
-    <label for="queue-post">{t('queue.post')}</label>
+    <label for="queue-post">{t('post')}</label>
     <select id="queue-post" bind:value={() => postFilter.post, (post) => postFilter.choosePost(post)}>
-      <option value="">{t('queue.post.all')}</option>
+      <option value="">{t('post.all')}</option>
       {#each choices as post (post)}<option value={post}>{post}</option>{/each}
     </select>
     {#if postFilter.post}

@@ -32,5 +32,5 @@
 {/if}
 
 <style>
-  button { min-height: 44px; margin: 0 0 .3rem 3.6rem; font-size: var(--text-small); }
+  button { width: 100%; min-height: 44px; margin-block: .2rem .4rem; font-size: var(--text-small); }
 </style>

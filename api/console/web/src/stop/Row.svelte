@@ -4,7 +4,7 @@
   import DangerTags from '../lead/DangerTags.svelte'
   import { nameSubject } from '../referral/instruction'
   import { findStopId } from '../referral/standing'
-  import { type Schemas, Tag, to } from '../shell/kit'
+  import { colon, type Schemas, Tag, to } from '../shell/kit'
   import { abridgeStay, isSameName } from './names'
   import Portrait from './Portrait.svelte'
   import { findPresented } from './presented.svelte'
@@ -19,16 +19,17 @@
   const group = $derived(findGroup(a))
   const known = $derived(findPresented(findStopId(a)))
   const task = $derived(findTask(a))
+  const subject = $derived(a.entry_name && !a.document ? t('lead') + colon() + a.entry_name : nameSubject(a))
   const leads = $derived(new Set(a.stop?.leads.map((lead) => lead.entry_id)).size)
 </script>
 
-<a class="entry" data-group={group} data-order={findRowOrder(a)} href={to('second', a.id)} aria-current={open ? 'true' : undefined}>
+<a class={['entry', { faceless: !known.photo }]} data-group={group} data-order={findRowOrder(a)} href={to('second', a.id)}
+  aria-current={open ? 'true' : undefined}>
   <Portrait record={a} />
   <span class="about">
-    <!-- Where nothing of the traveller is kept, as after a skipped lead, the row goes by what he was stopped for. -->
-    <strong><bdi>{known.name || nameSubject(a)}</bdi></strong>
+    <strong><bdi>{known.name || t('nav.search')}</bdi></strong>
     <small>{[a.stop && `№\u00a0${a.stop.ticket}`, abridgeStay(a)].filter(Boolean).join(' · ')}</small>
-    {#if known.name && !isSameName(known.name, a.entry_name)}<small><bdi>{nameSubject(a)}</bdi></small>{/if}
+    {#if !known.name || !isSameName(known.name, a.entry_name)}<small><bdi>{subject}</bdi></small>{/if}
     <span class="tags">
       {#if task.text}<Tag tone={task.tone}>{task.text}</Tag>{/if}
       {#if group !== 'decided'}<DangerTags dangers={listDangers(a)} />{/if}
@@ -51,8 +52,12 @@
   small { display: block; color: var(--soft); font-size: .8rem; }
   .tags :global(.tags) { display: contents; }
   .tags :global(.mark) { padding-inline: .45rem; font-size: .75rem; }
-  /* In the narrow queue beside an open stop, the tags also take the room below the photo. */
+  /* In the narrow queue beside an open stop, only the name stands beside the photo, and no figure stands in for one. */
   @media (min-width: 60rem) and (max-width: 99.99rem) {
-    :global(.opened) .about > .tags { margin: .7rem 0 0 -3.1rem; }
+    :global(.opened) a { display: grid; grid-template-columns: auto 1fr; align-items: center; gap: .15rem 0; }
+    :global(.opened) .about { display: contents; }
+    :global(.opened) :is(small, .tags) { grid-column: 1 / 3; margin: 0; }
+    :global(.opened a.entry > :first-child) { margin-inline-end: .6rem; }
+    :global(.opened a.entry.faceless > :first-child) { width: 0; height: 1px; margin: 0; visibility: hidden; }
   }
 </style>

@@ -72,7 +72,7 @@
   {#if one.isHalfDenied && !one.verdict.sending}<div role="alert"><Line tone="warn">{t('deny.half')}</Line></div>{/if}
   {#if !compares}<Next {one} {record} attachment={view.found} />{/if}
   <Comparison {record} screen="second" {subject} known={queue.records} evidence={one.evidence} rows={listRows(view.found, one.entry)}
-    {faces} {photos} isDecided={!compares}>
+    {faces} {photos} isDecided={!compares} rule={record.rule}>
     <Problem of={view.problem} />
     <div role="status">
       {#if view.found && view.found.state !== 'present'}

@@ -25,7 +25,7 @@
 <ul>
   {#each warrants as warrant (warrant.record_id)}
     {const isShown = $derived(warrant.record_id === record.id)}
-    {const title = $derived(t('record.case') + colon() + (warrant.case_reference || t('record.unshared')))}
+    {const title = $derived(t('case') + colon() + (warrant.case_reference || t('record.unshared')))}
     {const state = $derived(warrants.length > 1 && wordState(warrant.record_id))}
     <li>
       <div class="tags">

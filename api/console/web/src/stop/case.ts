@@ -11,7 +11,7 @@ export function listGrounds({ offence, legal_basis }: { offence?: string; legal_
 export function listCaseFacts(entry: Schemas['Entry']): Fact[] {
   return [
     ...listGrounds(entry),
-    [t('record.owner'), `${entry.origin.authority} (${country(entry.origin.country)})`],
+    [t('owner'), `${entry.origin.authority} (${country(entry.origin.country)})`],
     [t('record.category'), t(`category.${entry.category}`)],
     ...(entry.objects ?? []).map(({ kind, value }): Fact => [t(`object.${kind}`), value]),
     [t('record.facts'), entry.facts],

@@ -11,8 +11,8 @@
 </script>
 
 <Head title={t('today.figures')} back={[to('today'), shell('nav.today')]}>
-  <select aria-label={t('account.post')} bind:value={post}>
-    <option value={null}>{t('posts.all')}</option>
+  <select aria-label={t('post')} bind:value={post}>
+    <option value={null}>{t('post.all')}</option>
     {#each day?.posts ?? [] as one (one.post ?? '')}<option value={one.post ?? ''}>{one.post || t('status.nopost')}</option>{/each}
   </select>
 </Head>
@@ -34,7 +34,7 @@
         <Chart title={t(`today.${measure}`)} bars={listBars(day, shown, measure)} unknown={t('today.unknown')} />
       </Card>
     {/each}
-    <Table label={t('posts.title')} heads={[t('account.post'), ...heads]} rows={day.posts} key={(p) => p.post ?? ''}
+    <Table label={t('posts.title')} heads={[t('post'), ...heads]} rows={day.posts} key={(p) => p.post ?? ''}
       none={t('today.posts.none')}>
       {#snippet row(one)}
         <th scope="row"><bdi>{namePost(day, one)}</bdi></th>

@@ -17,7 +17,7 @@
   const [mostWithFigures, mostWithContact] = [6, 15]
   const { home, last_backup: backup, stamp } = $derived(status)
   const isCutOff = $derived(home ? !home.linked : !stamp.connected)
-  const backupState = $derived(backup ? t('today.backup.last', { age: age(backup.age_s * 1000) }) : t('today.backup'))
+  const backupState = $derived(backup ? t('today.backup.last', { age: age(backup.age_s * 1000) }) : t('backup.title'))
   const arePostsBoxed = $derived(posts.length > (hasTwoColumns() ? mostApart : 1))
   const arePartnersBoxed = $derived(partners.length > mostApart)
   const quiet = $derived(posts.length > mostWithContact ? posts.filter((unit) => !unit.state) : [])
@@ -36,7 +36,7 @@
 <Card title={t('today.country')}>
   {#snippet aside()}<a class="hint" href={to('nodes', 'backup')}>{backupState}</a>{/snippet}
   {#if isCutOff}<Note>{t('today.cut')}</Note>{:else if home}<p class="hint">{t('today.at_home')}</p>{/if}
-  <div class="above">
+  <div class="above" style:--centre={arePartnersBoxed || !hasTwoColumns() ? '1fr' : '2fr'}>
     <section class="box" aria-label={t('today.centre')}>
       <h3><Icon of={House} /> {t('today.centre')}</h3>
       <Tiles units={home ? [describeHome(status)] : servers} look="medium" />
@@ -60,7 +60,7 @@
 </Card>
 
 <style>
-  .above { display: grid; grid-template-columns: 1fr clamp(1rem, 5%, 3rem) 1fr; margin-top: var(--gap); }
+  .above { display: grid; grid-template-columns: var(--centre) clamp(1rem, 5%, 3rem) 1fr; margin-top: var(--gap); }
   section { display: flex; flex-direction: column; justify-content: center; gap: .3rem; min-width: 0; }
   .box { padding: var(--gap); border: 1px solid var(--rule); border-radius: var(--radius-card); }
   .posts, section > :global(ul:last-of-type) { flex: 1 0 auto; }
@@ -68,5 +68,5 @@
   .activity { flex: 1; display: grid; align-content: space-evenly; gap: var(--gap); padding: var(--gap) var(--pad); }
   dl { display: grid; grid-template-columns: repeat(auto-fit, minmax(max(5.5rem, 22%), 1fr)); gap: var(--gap); margin: 0; }
   dt { color: var(--soft); }
-  dd { margin: 0; font-size: var(--text-title); font-weight: 600; }
+  dd { margin: 0; font-size: 1.1rem; font-weight: 600; }
 </style>

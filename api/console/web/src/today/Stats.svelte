@@ -25,7 +25,8 @@
     session.may('statistics.exact') && {
       label: t('stat.searches'), figure: day ? formatCount(day.all, 'searches') : '–', href: to('today', 'activity'),
       note: day && join(
-        t('stat.referrals', { n: formatCount(day.all, 'referrals') }), day.specimens && t('today.specimens', { n: day.specimens }),
+        day.all.total.referrals !== undefined && t('stat.referrals', { n: formatCount(day.all, 'referrals') }),
+        day.specimens && t('today.specimens', { n: day.specimens }),
       ),
     },
     decides && { label: t('stat.waiting'), figure: format(waiting?.length), note: describeFirst(waiting), href: queueAddress },

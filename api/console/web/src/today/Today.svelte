@@ -119,7 +119,7 @@
           </Card>
         {:else if decides && !mayCount}<p class="hint">{t('today.figures.hosted')}</p>{/if}
       </div>
-      <div class="whole">
+      <div class={['whole', { brief: !mayCount }]}>
         <Stats {status} {day} {present} {edges} {knowsPosts} />
         {#if status}
           <Country {status} {day} {servers} posts={arrangePosts(edges, present ?? [], { status, day })} partners={abroad} {knowsPosts} />
@@ -140,6 +140,7 @@
     .whole { order: -1; }
     .side > :global(:first-child), .whole > :global(.panel) { flex: 1 1 0; overflow-y: auto; }
     .whole > :global(.panel) { display: flex; flex-direction: column; }
+    .whole.brief > :global(.panel) { flex: 0 1 auto; }
   }
   @media (max-width: 74.99rem) {
     .side > section { max-height: 90vh; overflow-y: auto; }

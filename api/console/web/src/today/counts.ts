@@ -20,7 +20,7 @@ export const formatHour = (day: Schemas['Today'], hour: number) => timeOfDay(Dat
 /** Finds a post by its name. null stands for all posts together. */
 export const findPost = (day: Schemas['Today'], name: string | null) => day.posts.find((p) => (p.post ?? '') === name) ?? day.all
 
-export const namePost = (day: Schemas['Today'], post: Post) => (post === day.all ? t('posts.all') : post.post || t('status.nopost'))
+export const namePost = (day: Schemas['Today'], post: Post) => (post === day.all ? t('post.all') : post.post || t('status.nopost'))
 
 export const listBars = (day: Schemas['Today'], post: Post, measure: Measure) =>
   post.hours.map((counts, hour) => ({ label: formatHour(day, hour), value: counts[measure] }))

@@ -36,7 +36,7 @@ const describeContact = (ms: number, now: Key, ago: Key): string => (ms < 60_000
 
 /** The word on a tile for a task's code. */
 const states: Record<string, Key> = {
-  cut_off: 'unit.cut', node_silent: 'unit.silent', node_late: 'unit.late', post_silent: 'unit.silent', post_call: 'unit.lacks',
+  cut_off: 'unit.cut', node_silent: 'node.silent', node_late: 'unit.late', post_silent: 'node.silent', post_call: 'unit.lacks',
   post_nobody_decides: 'unit.nobody', partner_call: 'unit.lacks', partner_refused: 'unit.refused', partner_late: 'unit.late',
 }
 
@@ -51,14 +51,14 @@ export function listServers(status: Status): Unit[] {
     const [task] = listTasksOf(status, 'node', name)
     if (task) return { name, href, ...showTrouble(task), contact: !reachable && silence ? age(silence) : undefined }
     if (id !== status.node.id && !reachable) return { name, href, tone: 'plain', icon: CircleQuestionMark, state: t('today.unknown') }
-    return { name, href, tone: 'good', state: t(id === status.leader ? 'unit.leads' : 'unit.current') }
+    return { name, href, tone: 'good', state: t(id === status.leader ? 'node.leader' : 'node.fresh') }
   }).sort(compareNames)
 }
 
 /** Describes the centre as an edge post sees it. */
 export function describeHome({ home, stamp }: Status): Unit {
   const name = t('today.link')
-  if (home?.linked) return { name, tone: 'good', state: t('unit.current') }
+  if (home?.linked) return { name, tone: 'good', state: t('node.fresh') }
   return { name, tone: 'danger', icon: X, state: t('unit.silent.since', { age: age(stamp.age_ms) }) }
 }
 
@@ -130,7 +130,7 @@ export function listPartners(status: Status): Unit[] {
     const list = lists.find((one) => one.origin === code)
     const [task] = listTasksOf(status, 'partner', code)
     const isLinked = !!list && !list.late && list.age_ms < courierAfter
-    const unit = { name, href, isLinked, contact: list?.verified_at && describeContact(list.age_ms, 'unit.current', 'unit.list') }
+    const unit = { name, href, isLinked, contact: list?.verified_at && describeContact(list.age_ms, 'node.fresh', 'unit.list') }
     return task ? { ...unit, ...showTrouble(task) } : { ...unit, tone: 'good' }
   })
 }

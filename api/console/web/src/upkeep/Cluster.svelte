@@ -19,8 +19,8 @@
   const name = $derived(asked === 'post' ? postName : undefined)
   const troubled = $derived(cluster.value?.edge_posts?.troubled.length)
   const tabs: [string, string][] = $derived([
-    ['', t('audit.kind.cluster')], ['posts', join(t('posts.title'), troubled && t('posts.troubled', { n: troubled }))],
-    ['backup', t('backup.title')], ['faces', t('faces.tab')],
+    ['', t('audit.kind.cluster')], ['posts', join(t('posts.title'), troubled && t('stat.troubled', { n: troubled }))],
+    ['backup', t('backup.title')], ['faces', t('photo.heads')],
   ])
   $effect(() => void (name && begin()))
 </script>

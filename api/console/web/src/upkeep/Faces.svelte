@@ -1,6 +1,6 @@
 <!-- Whether faces are searched, and the state of the stored photos. -->
 <script lang="ts">
-  import { Act, answer, api, Card, moment, Note, type Schemas, session, t } from '../office/kit'
+  import { Act, answer, api, Card, moment, Note, type Schemas, session, t, wordReason } from '../office/kit'
   import { readAdministrators } from './administrators'
   import Check from './stored/Check.svelte'
   import Reencoding from './stored/Reencoding.svelte'
@@ -26,7 +26,7 @@
   <Note tone={isOn ? 'good' : 'warn'}>{t(isOn ? 'faces.on' : 'faces.off')}</Note>
   {#await administrators then name}
     {#if search?.since}
-      <p class="hint">{t('faces.since', { at: moment(search.since), by: name(search.by), reason: search.reason ?? '' })}</p>
+      <p class="hint">{t('faces.since', { at: moment(search.since), by: name(search.by), reason: wordReason(search.reason) })}</p>
     {/if}
   {/await}
 </Card>

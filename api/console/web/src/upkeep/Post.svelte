@@ -39,7 +39,7 @@
         <Card title={t('page.acts')}>
           <ul class="rows">
             {#if post.state !== 'removed'}
-              <Act look="row" label={t('fleet.hosts.change')} help={t('fleet.hosts.help')} go={t('edit.save')} done={changed}
+              <Act look="row" label={t('fleet.hosts.change')} help={t('fleet.hosts.help')} go={t('save')} done={changed}
                 prepare={() => (hosts = [...post.hosts ?? [], ...post.refused_hosts ?? []].join(', '))}
                 send={({ signal }) =>
                   answer(api.PATCH('/v1/edge-posts/{post}', { params, body: { hosts: hosts.split(/[\s,;]+/).filter(Boolean) }, signal }))}>
@@ -78,10 +78,10 @@
               {#if report?.provisional}<p>{t('node.provisional', { n: report.provisional })}</p>{/if}
             </Card>
           </div>
-          <Card title={t('account.post')}>
+          <Card title={t('post')}>
             {#snippet aside()}
               {#if post.state !== 'removed'}
-                <Act label={t('fleet.phone.change')} go={t('edit.save')} prepare={() => (phone = post.phone ?? '')} done={changed}
+                <Act label={t('fleet.phone.change')} go={t('save')} prepare={() => (phone = post.phone ?? '')} done={changed}
                   send={({ signal }) => answer(api.PATCH('/v1/edge-posts/{post}', { params, body: { phone: phone.trim() }, signal }))}>
                   <Input label={t('object.phone')} at="/phone" bind:value={phone} maxlength={64} inputmode="tel" />
                 </Act>
@@ -94,7 +94,7 @@
               [t('cluster.version'), report?.release ?? t('fleet.unreported')],
               [t('fleet.free'), report && (report.disk_free_percent / 100).toLocaleString(lang(), { style: 'percent' })],
               [t('fleet.offset'), report && `${report.clock_ahead_s > 0 ? '+' : ''}${report.clock_ahead_s}\u00a0s`],
-              [t('faces.tab'), report && [report.model, report.second_model].filter(Boolean).join(' + ')],
+              [t('photo.heads'), report && [report.model, report.second_model].filter(Boolean).join(' + ')],
               [t('fleet.calibration'), report?.calibration],
             ]} />
           </Card>

@@ -10,7 +10,7 @@ export const describeContact = (at?: string) => at && t('post.heard', { age: age
 
 /** Puts the state of an edge post into a word and a colour. */
 export function judgePost({ state, condition }: Schemas['EdgePost']): { tone: Tone; state: string } {
-  if (condition === 'trouble') return { tone: 'danger', state: t('fleet.trouble') }
+  if (condition === 'trouble') return { tone: 'danger', state: t('unit.trouble') }
   if (state !== 'joined') return { tone: 'plain', state: t(`post.${state}`) }
   return condition === 'unknown' ? { tone: 'warn', state: t('fleet.unknown') } : { tone: 'good', state: t('post.joined') }
 }

@@ -7,7 +7,7 @@
   import Service from './Service.svelte'
 
   let { keys, changed }: { keys: Reading<Schemas['KeyList']>; changed: (warnings?: Schemas['OfficeWarning'][]) => void } = $props()
-  const heads = $derived([t('key.label'), t('role'), t('column.status'), t('account.since'), t('key.until'), t('actions')])
+  const heads = $derived([t('zone.name'), t('role'), t('column.status'), t('account.since'), t('key.until'), t('actions')])
   const blank = { label: '', role: 'officer', post: '', authority: '', expires: '' }
   let typed = $state({ ...blank })
   const body = $derived({
@@ -26,9 +26,9 @@
   <p class="hint">{t('keys.help')}</p>
   <Act look="main" label={t('key.add')} go={t('key.add.go')} {body} prepare={() => (typed = { ...blank })} done={showSecret}
     send={({ header, signal }) => answer(api.POST('/v1/keys', { params: { header }, body, signal }))}>
-    <Input label={t('key.label')} at="/label" bind:value={typed.label} maxlength={100} hint={t('key.label.hint')} />
+    <Input label={t('zone.name')} at="/label" bind:value={typed.label} maxlength={100} hint={t('key.label.hint')} />
     <Input label={t('role')} at="/role" bind:value={typed.role} options={[...listRoles(), ['node', t('role.node')]]} />
-    <Post label={t('account.post')} bind:value={typed.post} />
+    <Post label={t('post')} bind:value={typed.post} />
     <Service bind:value={typed.authority} />
     <Input label={t('key.until')} at="/expires_at" type="date" bind:value={typed.expires} hint={t('key.until.hint')} />
   </Act>

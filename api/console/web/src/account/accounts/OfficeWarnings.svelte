@@ -1,7 +1,6 @@
 <!-- The node's doubts about names of posts and services. -->
 <script lang="ts">
-  import { advice, type Schemas } from '../../office/kit'
-  import Note from '../../ui/Note.svelte'
+  import { advice, Note, type Schemas } from '../../office/kit'
 
   let { warnings = [] }: { warnings?: Schemas['OfficeWarning'][] } = $props()
 </script>

@@ -1,4 +1,4 @@
-<!-- A field for a post, which offers the known ones and says when a name is new. -->
+<!-- A field for a post, which offers the known ones and says when a name is new or is another spelling of one. -->
 <script lang="ts">
   import { Input, t } from '../../office/kit'
   import { isSameOffice, readOffices } from '../../office/services'
@@ -8,8 +8,10 @@
   const list = $props.id()
   let known = $state.raw<string[]>([])
   void readOffices().then(({ posts }) => (known = posts), () => {}) // Without the list a post can still be typed.
-  const isNew = $derived(known.length > 0 && value.trim() !== '' && !known.some((name) => isSameOffice(name, value)))
+  const same = $derived(known.find((name) => isSameOffice(name, value)))
+  const isUnlisted = $derived(known.length > 0 && value.trim() !== '' && same !== value.trim())
+  const doubt = $derived(same ? t('offices.same', { name: same }) : t('offices.new'))
 </script>
 
-<Input {label} at="/post" bind:value {maxlength} {list} hint={isNew ? t('offices.new') : hint} />
+<Input {label} at="/post" bind:value {maxlength} {list} hint={isUnlisted ? doubt : hint} />
 <datalist id={list}>{#each known as name (name)}<option value={name}></option>{/each}</datalist>

@@ -52,7 +52,7 @@
 
 <Card title={advice(settings[0]!.heading)}>
   {#snippet aside()}<a href={to('accounts', 'settings')}>{t('settings.all')}</a>{/snippet}
-  <Form {sending} go={t('edit.save')} submit={save}>
+  <Form {sending} go={t('save')} submit={save}>
     {#each settings as one (one.key)}
       {const isSecret = $derived(one.kind === 'secret')}
       <fieldset disabled={isFixed}>

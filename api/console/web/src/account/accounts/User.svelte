@@ -1,6 +1,5 @@
 <script lang="ts">
-  import Cost from '../../office/Cost.svelte'
-  import { answer, api, Ask, Input, type Schemas, Sending, session, t, word } from '../../office/kit'
+  import { answer, api, Ask, Cost, Input, type Schemas, Sending, session, t, word } from '../../office/kit'
   import Lost from '../../passkey/Lost.svelte'
   import { listRoles, patchUser } from './list'
   import { drawPassword } from './password'
@@ -59,7 +58,7 @@
   }
 </script>
 
-<Ask title={was ? t('account.change.of', { login: was.login }) : t('account.add')} go={t(was ? 'edit.save' : 'account.add.go')}
+<Ask title={was ? t('account.change.of', { login: was.login }) : t('account.add')} go={t(was ? 'save' : 'account.add.go')}
   {sending} submit={save} {close}>
   {#if !was}
     <Input label={t('signin.login')} at="/login" bind:value={login} maxlength={64} autocapitalize="off" spellcheck="false"
@@ -68,7 +67,7 @@
   <Input label={t('column.name')} at="/full_name" bind:value={fullName} maxlength={80} spellcheck="false" hint={t('account.name.hint')} />
   {#if own}<p class="hint">{t('account.own')}</p>
   {:else}<Input label={t('role')} at="/role" bind:value={role} options={listRoles()} hint={word('role', `${role}.can`)} />{/if}
-  <Post label={t('account.post')} bind:value={post} hint={t('account.post.hint')} />
+  <Post label={t('post')} bind:value={post} hint={t('account.post.hint')} />
   {#if !own}<Service bind:value={authority} />{/if}
   {#if was && !own}
     {#if leavesEdgePost}<p class="hint">{t('staff.renewal', { post: was.edge_post ?? '' })}</p>

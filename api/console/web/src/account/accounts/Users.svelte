@@ -43,7 +43,7 @@
   const columns = $derived([
     { head: t('signin.login'), sort: 'login' },
     { head: t('role'), sort: 'role' },
-    { head: t('account.post'), sort: 'post' },
+    { head: t('post'), sort: 'post' },
     { head: t('column.status') },
     { head: t('account.since'), sort: 'created_at' },
     { head: t('actions') },

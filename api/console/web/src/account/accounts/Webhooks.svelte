@@ -48,7 +48,7 @@
     <Card title={name}>
       {#snippet aside()}
         <div class="does">
-          <button type="button" aria-disabled={isTrying} onclick={() => isTrying || test(name)}>{t('webhook.test')}</button>
+          <button type="button" aria-disabled={isTrying} onclick={() => isTrying || test(name)}>{t('calibration.try')}</button>
           <ActionMenu label={t('actions')} items={listActs(name)} />
         </div>
       {/snippet}
@@ -74,7 +74,7 @@
   <Ask title={act === 'add' ? t('webhook.add') : t(`webhook.${act}.of`, { name })} go={t(`webhook.${act}`)} {sending} {submit}
     close={() => (asked = undefined)}>
     {#if act === 'add'}
-      <Input label={t('key.label')} at="/name" bind:value={asked.name} maxlength={40} required hint={t('webhook.name.hint')} />
+      <Input label={t('zone.name')} at="/name" bind:value={asked.name} maxlength={40} required hint={t('webhook.name.hint')} />
       <Input label={t('webhook.url')} at="/url" bind:value={typed.url} maxlength={500} type="url" required hint={t('webhook.url.hint')} />
       <Input label={t('webhook.certificates')} at="/certificates" bind:value={typed.certificates} rows={3} maxlength={32768}
         hint={t('webhook.certificates.hint')} />

@@ -6,7 +6,7 @@
   import { slipStyle } from './slipstyle'
 
   let { slips }: { slips: Schemas['StaffChange'][] } = $props()
-  const heads = $derived([t('signin.login'), t('key.label'), t('account.post'), t('staff.password')])
+  const heads = $derived([t('signin.login'), t('zone.name'), t('post'), t('staff.password')])
   let table: HTMLElement
   let printing: AbortController | undefined
   onDestroy(() => printing?.abort())

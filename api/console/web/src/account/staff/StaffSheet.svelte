@@ -9,7 +9,7 @@
   let { changed }: { changed: () => void } = $props()
   const plan = $derived(staff.plan)
   const sheets = $derived(staff.hasBegun ? [] : (plan?.sheets ?? []))
-  const heads = $derived([t('signin.login'), t('staff.change'), t('role'), t('account.post')])
+  const heads = $derived([t('signin.login'), t('staff.change'), t('role'), t('post')])
 
   async function pick({ currentTarget: input }: { currentTarget: HTMLInputElement }) {
     const file = input.files?.[0]

@@ -1,6 +1,6 @@
 <script lang="ts">
   import {
-    answer, api, Ask, Card, Input, moment, type Schemas, Sending, session, Shown, startReading, t, Table, Tag, who,
+    answer, api, Ask, Card, Input, moment, type Schemas, Sending, session, Shown, startReading, t, Table, Tag, who, wordReason,
   } from '../../office/kit'
   import { confirmCost } from '../../office/cost'
   import { oneIn } from './det'
@@ -57,7 +57,7 @@
           <th scope="row">{moment(c.proposed_at)}</th>
           <td>{one(c.target_fpir)}</td>
           <td>{one(c.minors_fpir)}</td>
-          <td><bdi>{c.reason}</bdi> <span class="note">{who(c.proposed_by)}</span></td>
+          <td><bdi>{wordReason(c.reason)}</bdi> <span class="note">{who(c.proposed_by)}</span></td>
           <td>
             <Tag tone={c.status === 'proposed' ? 'warn' : 'calm'}>{t(`family.${c.status}`)}</Tag>
             {#if c.status === 'proposed' && mayDecide}
@@ -70,7 +70,7 @@
   {/snippet}
 </Shown>
 {#if asking}
-  <Ask title={t('rules.change')} go={t('edit.save')} {sending} submit={propose}
+  <Ask title={t('rules.change')} go={t('save')} {sending} submit={propose}
     close={() => (asking = null)} reason={t('reason')} hint={t('reason.hint')}>
     <Input label={t('rules.every')} at="/target_fpir" bind:value={every} inputmode="numeric" hint={t('rules.every.hint')} />
     <Input label={t('rules.every.minors')} at="/minors_fpir" bind:value={minors} inputmode="numeric" hint={t('rules.minors.hint')} />

@@ -49,7 +49,7 @@
   {#if c.claimant}
     <dl class="told">
       <dt>{t('column.names')}</dt><dd>{#each c.claimant.names as n, i (i)}<bdi class="line">{n.full}</bdi>{/each}</dd>
-      {#if c.claimant.birth}<dt>{t('entry.births')}</dt><dd>{date(c.claimant.birth.date)}</dd>{/if}
+      {#if c.claimant.birth}<dt>{t('person.birth')}</dt><dd>{date(c.claimant.birth.date)}</dd>{/if}
       {#if c.claimant.documents?.length}<dt>{t('nav.documents')}</dt><dd>{c.claimant.documents.map((d) => d.number).join(', ')}</dd>{/if}
       <dt>{t('request.contact')}</dt><dd><bdi>{c.claimant.contact}</bdi></dd>
       <dt>{t('request.proof')}</dt><dd><bdi>{c.claimant.proof}</bdi></dd>

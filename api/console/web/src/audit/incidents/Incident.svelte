@@ -12,7 +12,7 @@
   })
 </script>
 
-<Act label={t('incidents.add')} go={t('edit.save')} {body} {done} close={() => (clearTyped(typed), close())}
+<Act label={t('incidents.add')} go={t('save')} {body} {done} close={() => (clearTyped(typed), close())}
   send={({ header, signal }) => answer(api.POST('/v1/incidents', { params: { header }, body, signal }))}>
   <Input label={t('incident.what')} at="/title" bind:value={typed.title} maxlength={200} hint={t('incident.what.hint')} />
   <Input label={t('incident.known')} at="/known_at" type="datetime-local" bind:value={typed.known} hint={t('incident.known.hint')} />

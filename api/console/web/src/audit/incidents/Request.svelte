@@ -30,7 +30,7 @@
   }
 </script>
 
-<Ask title={t('requests.add')} go={t('edit.save')} {sending} submit={add} close={() => (clearTyped(typed), close())}>
+<Ask title={t('requests.add')} go={t('save')} {sending} submit={add} close={() => (clearTyped(typed), close())}>
   <Input label={t('request.kind')} at="/kind" bind:value={typed.kind} options={[['access', t('request.access')], ['rectification', t('request.rectification')]]} />
   <div class="grid">
     <Input label={t('request.title')} at="/title" bind:value={typed.title} maxlength={200} hint={t('request.title.hint')} />

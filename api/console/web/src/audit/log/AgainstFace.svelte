@@ -5,7 +5,7 @@
   import Paged from './Paged.svelte'
 
   const read = (before?: string) => answer(api.GET('/v1/adjudications', { params: { query: { against_face: true, limit: 50, before } } }))
-  const heads = $derived([t('decided.ticket'), t('audit.time'), t('account.post'), t('audit.who'), t('decided.outcome')])
+  const heads = $derived([t('decided.ticket'), t('audit.time'), t('post'), t('audit.who'), t('decided.outcome')])
 </script>
 
 <Paged {read}>

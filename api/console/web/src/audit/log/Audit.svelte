@@ -1,7 +1,7 @@
 <!-- Asks the logs of all nodes who has searched for a person, or what an account has done. -->
 <script lang="ts">
   import { tick } from 'svelte'
-  import { Card, country, day, Form, Input, Note, type Schemas, t } from '../../office/kit'
+  import { Card, country, day, Form, Input, Note, Option, type Schemas, t } from '../../office/kit'
   import { spanDays } from './days'
   import Found from './Found.svelte'
   import { clearInquiry, form, trail } from './inquiry.svelte'
@@ -37,7 +37,7 @@
         <Input label={t('journal.since')} at="/since" type="date" bind:value={form.since} />
         <Input label={t('journal.until')} at="/until" type="date" bind:value={form.until} />
         <Input label={t('edge.account')} at="/account" bind:value={form.account} maxlength={200} autocapitalize="off" />
-        <Input label={t('account.post')} at="/post" bind:value={form.post} maxlength={200} />
+        <Input label={t('post')} at="/post" bind:value={form.post} maxlength={200} />
       </div>
       {#snippet buttons()}
         {#if trail.found || trail.sending.problem}<button type="button" onclick={clearInquiry}>{t('trail.clear')}</button>{/if}
@@ -52,14 +52,13 @@
       <h2 tabindex="-1" bind:this={result}>{entries.length === 1 ? describeEntry(entries[0]!) : t('trail.title')}</h2>
       {#if entries.length > 1}
         <p>{t(offer?.more_entries ? 'trail.entry.many' : 'trail.entry.choose', { n: entries.length })}</p>
-        <div class="does choices">
+        <div class="choices">
           {#each new Set(entries.map((entry) => entry.person)) as person (person)}
             {const warrants = $derived(entries.filter((entry) => entry.person === person))}
             <h3>{t('trail.person', { number: person ?? 1, n: warrants.length })}</h3>
             {#each warrants as entry, i (entry.id)}
-              <button type="button" aria-pressed={entry.id === asked.entry} onclick={() => trail.search({ ...asked, entry: entry.id })}>
-                {#if warrants.length > 1}<b>{t('trail.warrant', { n: i + 1 })}</b>{/if} {describeEntry(entry)}
-              </button>
+              <Option title={warrants.length > 1 ? t('trail.warrant', { n: i + 1 }) : t('entry.title')} note={describeEntry(entry)}
+                chosen={entry.id === asked.entry} choose={() => trail.search({ ...asked, entry: entry.id })} />
             {/each}
           {/each}
         </div>
@@ -72,7 +71,7 @@
 
 <style>
   .grid { --column: 8rem; }
-  .choices { display: grid; max-height: 40vh; padding: .3rem; overflow-y: auto; }
+  .choices { max-height: 60vh; padding: .3rem; overflow-y: auto; }
   @media (min-width: 75rem) {
     .inquiry { display: grid; grid-template-columns: 22rem minmax(0, 1fr); gap: var(--pad); align-items: start; --room: 60vh; }
   }

@@ -1,6 +1,6 @@
 <!-- What was erased for good: notes without content. -->
 <script lang="ts">
-  import { answer, api, moment, t, Table } from '../../office/kit'
+  import { answer, api, moment, t, Table, wordReason } from '../../office/kit'
   import Paged from './Paged.svelte'
 
   const heads = $derived([t('audit.time'), t('audit.who'), t('reason'), t('erasures.traces')])
@@ -14,7 +14,7 @@
         {const waiting = $derived([...(e.posts ?? []), ...(e.partners ?? [])])}
         <th scope="row">{moment(e.erased_at)} <span class="note id">{e.record}</span></th>
         <td>{e.erased_by === 'node' ? t('erasures.due') : (e.erased_by_name ?? e.erased_by)}</td>
-        <td><bdi>{e.reason}</bdi></td>
+        <td><bdi>{wordReason(e.reason)}</bdi></td>
         <td>
           {#if e.traces_on.length}<p>{t('erasures.nodes', { n: e.traces_on.length })}</p>{/if}
           {#if waiting.length}<p>{t('erasures.unconfirmed', { names: waiting.join(', ') })}</p>{/if}

@@ -1,6 +1,6 @@
 <!-- Audit events in pages, which can be narrowed down and opened. The kind `acts` is everything but reads. -->
 <script lang="ts">
-  import { Input, moment, type Schemas, t, Table, Tag, word } from '../../office/kit'
+  import { Input, moment, type Schemas, t, Table, Tag, word, wordReason } from '../../office/kit'
   import Pager from '../../office/table/Pager.svelte'
   import { pageSize } from '../../office/table/place.svelte'
   import Event from './Event.svelte'
@@ -18,8 +18,8 @@
 
   function holdsText(e: AuditEvent) {
     const fields = [
-      e.principal, e.principal_name, e.post, e.node, e.reason, e.operation, word('operation', e.operation), e.subject, e.subject_name,
-      e.outcome, e.query, e.entry_name, e.case_reference, ...(e.entries ?? []), ...(e.reports ?? []),
+      e.principal, e.principal_name, e.post, e.node, wordReason(e.reason), e.operation, word('operation', e.operation), e.subject,
+      e.subject_name, e.outcome, e.query, e.entry_name, e.case_reference, ...(e.entries ?? []), ...(e.reports ?? []),
     ]
     return fields.some((field) => field?.toLowerCase().includes(text.trim().toLowerCase()))
   }
@@ -47,13 +47,12 @@
       <th scope="row" class="short"><button type="button" class="quiet" onclick={() => (open = e)}>{moment(e.time)}</button></th>
       <td>
         <bdi>{e.principal_name ?? e.principal}</bdi>
-        <span class="note">{[e.role && word('role', e.role), e.post, node].filter(Boolean).join(', ')}</span>
+        <span class="note">{[e.role && word('role', e.role), e.post, node !== e.post && node].filter(Boolean).join(', ')}</span>
       </td>
       <td>
         {word('operation', e.operation, t(`audit.kind.${e.kind}`))}
         {#if e.outcome !== 'ok'}<Tag tone="warn">{t('trail.refused')}</Tag>{/if}
-        <!-- What a server notes by itself is in English, and stays among the event's details. -->
-        {#if e.role !== 'node' && e.kind !== 'alert'}<span class="note"><bdi>{e.reason}</bdi></span>{/if}
+        <span class="note"><bdi>{wordReason(e.reason)}</bdi></span>
         {#if e.refreshed_at}<span class="note">{t('trail.refreshes', { n: e.refreshes ?? 0, at: moment(e.refreshed_at) })}</span>{/if}
       </td>
       <td><bdi>{describeSubject(e)}</bdi> <span class="note"><bdi>{e.case_reference}</bdi></span></td>

@@ -24,7 +24,7 @@
     <Input label={t('journal.since')} at="/since" type="date" bind:value={typed.since} max={today} />
     <Input label={t('journal.until')} at="/until" type="date" bind:value={typed.until} max={today} />
     <Input label={t('edge.account')} at="/account" bind:value={typed.account} maxlength={200} />
-    <Post label={t('account.post')} bind:value={typed.post} maxlength={200} />
+    <Post label={t('post')} bind:value={typed.post} maxlength={200} />
   </div>
   <Input label={t('entry.title')} at="/entry_id" bind:value={typed.entry} maxlength={60} hint={t('journal.entry.hint')} />
 </Disclose>

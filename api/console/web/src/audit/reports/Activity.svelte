@@ -50,7 +50,7 @@
   {#if !isMonthly}
     <Input label={t('figures.period')} at="/period" bind:value={period}
       options={[['month', t('figures.month')], ['year', t('figures.year')]]} />
-    <Input label={t('account.post')} at="/post" bind:value={post} options={[['', t('posts.all')], ...posts]} />
+    <Input label={t('post')} at="/post" bind:value={post} options={[['', t('post.all')], ...posts]} />
   {/if}
   {#if mayBeExact}<label class="check"><input type="checkbox" bind:checked={rounded} /> {t('figures.publish')}</label>{/if}
 </div>

@@ -21,12 +21,12 @@
   const title = $derived(`${t('monthly.title')} · ${date(month)}${rows[0]?.running ? ` (${t('figures.running')})` : ''}`)
   const kinds = ['referred', 'cleared', 'hits', 'arrests'] as const
   const heads = $derived([
-    t('account.post'), t('account.service'), t('figures.searches'), ...kinds.map((kind) => t(`monthly.${kind}`)),
+    t('post'), t('account.service'), t('today.searches'), ...kinds.map((kind) => t(`monthly.${kind}`)),
   ])
   const letterhead = $derived([session.me?.country && country(session.me.country), session.me?.authority].filter(Boolean).join(' · '))
   const readAt = session.nodeNow
   const notes = $derived([t('monthly.help'), ...caveats, t('monthly.made', { at: moment(readAt) })])
-  const namePost = (r: Row): string => (r.all_posts ? t('posts.all') : (r.post ?? '–'))
+  const namePost = (r: Row): string => (r.all_posts ? t('post.all') : (r.post ?? '–'))
   const listCounts = (r: Row): number[] => [r.searches, ...kinds.map((kind) => r.travellers?.[kind] ?? 0)]
 
   let sheet = $state<HTMLElement>()

@@ -33,7 +33,7 @@
       {#each fields as field (field)}<Input label={t(`paper.${field}`)} at="/{field}" bind:value={typed[field]} maxlength={300} />{/each}
       {#snippet buttons()}
         <button type="button" disabled={sending.busy} onclick={() => write(download)}>{t('backup.fetch')}</button>
-        <button type="button" disabled={sending.busy} onclick={() => write(print)}>{t('paper.print')}</button>
+        <button type="button" disabled={sending.busy} onclick={() => write(print)}>{t('print')}</button>
       {/snippet}
     </Form>
   </section>

@@ -103,7 +103,6 @@ export default {
   'returned.resume': 'Reprendre avec la liste actuelle',
   'returned.resume.help': 'Le destinataire perd les fiches qu’il n’a pas rendues, et celles que les règles actuelles ne lui montrent pas.',
   'returned.record': 'Fiche',
-  'returned.from': 'Source',
   'returned.none': 'Rien à revoir. Après une restauration, les écarts et les fiches rendues paraissent ici.',
   'returned.off': 'Hors de la liste : décidez si elle vaut encore.',
   'returned.missing': 'À ressaisir : {what}.',

@@ -32,7 +32,8 @@
   const icons = { same: Equal, similar: EqualApproximately, different: EqualNot, undecided: CircleQuestionMark, unknown: Minus }
   // A side of which nothing is known has no column, and nothing is then judged unless the node has.
   const sides = $derived((['traveller', 'entry'] as const).filter((side) => rows.some((row) => row[side]?.length)))
-  const hasResults = $derived(sides.length > 1 || rows.some((row) => row.agreement !== 'unknown'))
+  const isJudged = (row: ComparedRow) => sides.length > 1 || row.agreement !== 'unknown'
+  const hasResults = $derived(rows.some(isJudged))
 </script>
 
 <table class="comparison">
@@ -63,7 +64,7 @@
           {/each}
         {/if}
         {#if hasResults && !row.isDescription}
-          <td class="result"><Icon of={icons[row.agreement]} /> <span>{t(`agreement.${row.agreement}`)}</span></td>
+          <td class="result">{#if isJudged(row)}<Icon of={icons[row.agreement]} /> <span>{t(`agreement.${row.agreement}`)}</span>{/if}</td>
         {/if}
       </tr>
     {/each}

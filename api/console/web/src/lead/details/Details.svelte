@@ -2,8 +2,7 @@
 <script lang="ts">
   import { CircleQuestionMark, Equal, EqualNot } from 'lucide'
   import { descriptionKeys } from '../../lib/description'
-  import { colon } from '../../lib/words.svelte'
-  import { advice, Line, type Schemas, word } from '../../shell/kit'
+  import { advice, colon, Line, type Schemas, word } from '../../shell/kit'
   import { findLanguage } from '../outcome'
   import { t } from './words'
 

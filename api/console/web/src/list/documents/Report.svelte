@@ -83,7 +83,7 @@
     <PostsToCall ahead />
   </Ask>
 {:else}
-  <Ask title={was ? t('report.change.of', { number: was.number }) : t('report.add')} go={t('edit.save')} {sending} submit={save}
+  <Ask title={was ? t('report.change.of', { number: was.number }) : t('report.add')} go={t('save')} {sending} submit={save}
     close={() => withdrawing || close()} unsaved={draft.isUnsaved}>
     <div class="grid">
       <Input label={t('document.type')} at="/type" bind:value={draft.type} options={listDocumentTypes()} />

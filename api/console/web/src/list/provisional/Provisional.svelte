@@ -3,7 +3,7 @@
   import { Act, answer, api, Head, knowPeople, moment, session, Shown, startReading, t, Table, to, who, wordBirths } from '../../office/kit'
 
   const list = startReading(() => answer(api.GET('/v1/provisional')))
-  const heads = $derived((['column.names', 'entry.births', 'entry.action', 'provisional.by', 'provisional.ends', 'actions'] as const)
+  const heads = $derived((['column.names', 'person.birth', 'column.action', 'provisional.by', 'provisional.ends', 'actions'] as const)
     .map((key) => t(key)))
   void knowPeople()
 </script>
@@ -14,7 +14,7 @@
   {#snippet children({ items })}
     <Table label={t('provisional.title')} {heads} rows={items} key={(p) => p.entry.id} none={t('provisional.none')}>
       {#snippet row(p)}
-        {const name = $derived(p.entry.names[0]?.full ?? t('entries.unnamed'))}
+        {const name = $derived(p.entry.names[0]?.full ?? t('lead.nameless'))}
         {const params = $derived({ path: { entry: p.entry.id } })}
         <th scope="row"><bdi>{name}</bdi></th>
         <td>{wordBirths(p.entry.births)[0] ?? '–'}</td>

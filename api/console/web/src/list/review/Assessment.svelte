@@ -70,7 +70,7 @@
     {#if due.arrests?.some((stop) => stop.held_twice)}<Note role="alert"><strong>{t('due.twice')}</strong></Note>{/if}
     {#each due.arrests ?? [] as stop (stop.id)}
       <Note>
-        <strong>{t(stop.measure ? 'due.why.arrest' : 'stops.held')}</strong> · {describePlace(stop)}
+        <strong>{t(stop.measure ? 'end.executed' : 'stops.held')}</strong> · {describePlace(stop)}
         <InFavour lines={stop.in_favour} />
         <Marks of={stop.warnings} />
         {#if stop.to_check}<p>{advice(stop.to_check)}</p>{/if}

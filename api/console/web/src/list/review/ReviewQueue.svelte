@@ -25,7 +25,7 @@
   })
 
   function advance(outcome: 'kept' | 'ended' | 'skipped', written?: Schemas['EntryWritten']) {
-    const name = entry.value?.names[0]?.full ?? t('entries.unnamed')
+    const name = entry.value?.names[0]?.full ?? t('lead.nameless')
     last = { text: t(`due.${outcome}`, { name }), warnings: written?.warnings ?? [] }
     if (outcome === 'skipped') skipped++
     entry.value = null

@@ -4,7 +4,6 @@ export default {
   'objects.more': 'More entries name this object: call the second line.',
   'objects.unreadable': 'Nothing was searched. Type one whole name or number.',
   'objects.person': 'Linked person',
-  'objects.owner': 'Owner',
   'objects.found': 'Listed object',
   'objects.user': 'Check whoever uses it',
   'objects.spelling': 'Spellings vary, and two boats may share a name: compare the registration too.',

@@ -4,7 +4,6 @@ export default {
   'objects.more': 'Outras fichas citam este objeto: ligue à segunda linha.',
   'objects.unreadable': 'Nada foi procurado. Escreva um só nome ou número, completo.',
   'objects.person': 'Pessoa ligada',
-  'objects.owner': 'Serviço emissor',
   'objects.found': 'Objeto assinalado',
   'objects.user': 'Controlar quem o utiliza',
   'objects.spelling': 'A grafia pode variar, e duas embarcações ter o mesmo nome: compare também a matrícula.',

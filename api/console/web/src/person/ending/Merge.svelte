@@ -97,7 +97,7 @@
       {#snippet children(others)}
         {#each others as { id, names, births = [], action } (id)}
           {const note = $derived([...births.map((birth) => date(birth.date)), t(`action.${action}`), `…${id.slice(-6)}`].join(' · '))}
-          <Option title={names[0]?.full ?? t('entries.unnamed')} {note} chosen={chosen === id} choose={() => choose(id)} />
+          <Option title={names[0]?.full ?? t('lead.nameless')} {note} chosen={chosen === id} choose={() => choose(id)} />
         {:else}<p>{t('merge.none')}</p>{/each}
       {/snippet}
     </Shown>

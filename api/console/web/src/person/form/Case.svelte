@@ -10,12 +10,12 @@
 <div class="grid">
   <Input label={t('column.category')} at="/category" required bind:value={draft.category}
     options={[['', t('choose')], ...listCategories()]} />
-  <Input label={t('entry.action')} at="/action" required bind:value={draft.action} options={[['', t('choose')], ...listActions()]} />
+  <Input label={t('column.action')} at="/action" required bind:value={draft.action} options={[['', t('choose')], ...listActions()]} />
   <Input label={t('column.offence')} at="/offence" required bind:value={draft.offence} maxlength={4000} />
   <Input label={t('column.case_reference')} at="/case_reference" required bind:value={draft.reference} maxlength={200} />
   <Input label={t('column.legal_basis')} at="/legal_basis" required bind:value={draft.basis} maxlength={4000} hint={t('edit.basis.hint')} />
   <Input label={t('column.contact')} at="/contact" bind:value={draft.contact} maxlength={200} hint={t('edit.contact.hint')} />
-  <Input label={t('entry.issued')} at="/issued" required bind:value={draft.issued} maxlength={100} />
+  <Input label={t('column.issued')} at="/issued" required bind:value={draft.issued} maxlength={100} />
   <Input label={t('column.review_by')} at="/review_by" required bind:value={draft.review} maxlength={100}
     onchange={() => draft.typed.readAhead('future_day', draft.review)} />
   <Input label={t('column.expires_at')} at="/expires_at" required bind:value={draft.expires} maxlength={100}

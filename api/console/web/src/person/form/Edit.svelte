@@ -170,7 +170,8 @@
 {#if draft}
   {#if apart}<Note>{t('provisional.apart')}</Note>{/if}
   {#if !id}<p class="hint">{t('edit.required')}</p>{/if}
-  <Form sending={draft.sending} go={t(id ? 'edit.save' : apart ? 'provisional.save' : 'continue')} submit={save} cancel={leave} label={t(id ? 'edit.change' : 'edit.new')} stick>
+  <Form sending={draft.sending} go={t(id ? 'save' : apart ? 'provisional.save' : 'continue')} submit={save} cancel={leave}
+    label={t(id ? 'edit.change' : 'edit.new')} stick>
     {#if part}
       <Card title={t(`tab.${part}`)}>
         {#if part === 'identity'}<Person {draft} />

@@ -17,7 +17,7 @@
   {/if}
 {/snippet}
 {#snippet birthFields(birth: Draft['births'][number], i: number)}
-  <Input label={t('entry.births')} at="/births/{i}/date" bind:value={birth.date} maxlength={100} hint={t('birth.hint')} />
+  <Input label={t('person.birth')} at="/births/{i}/date" bind:value={birth.date} maxlength={100} hint={t('birth.hint')} />
   <Input label={t('birth.place')} at="/births/{i}/place" bind:value={birth.place} maxlength={200} />
 {/snippet}
 

@@ -1,5 +1,5 @@
 export default {
-  'shift.period': 'last 12 hours',
+  'shift.period': 'Last 12 hours',
   'shift.searches': 'Searches at this post',
   'shift.alerts': 'With a lead',
   'shift.confirmed': 'Confirmed',

@@ -1,5 +1,5 @@
 export default {
-  'shift.period': 'últimas 12 horas',
+  'shift.period': 'Últimas 12 horas',
   'shift.searches': 'Pesquisas neste posto',
   'shift.alerts': 'Com uma pista',
   'shift.confirmed': 'Confirmados',
