@@ -187,7 +187,20 @@ func (t *tour) closeCase(ctx context.Context, p *person) error {
 			}
 		}
 	}
+	if ending == client.EndKindExecuted {
+		if err := t.awaitHandover(ctx, p); err != nil {
+			return err
+		}
+	}
 	return t.renewWarrant(ctx, p, ending)
+}
+
+// awaitHandover returns once the centre knows that nobody is held as this person. Until then it would find him on a new warrant.
+func (t *tour) awaitHandover(ctx context.Context, p *person) error {
+	return await(ctx, "the handover", func() (bool, error) {
+		records, err := t.centreLine().listRecords(ctx, p)
+		return err == nil && !slices.ContainsFunc(records, func(r client.Adjudication) bool { return r.Stop.AtPost }), err
+	})
 }
 
 // renewWarrant ends a person's warrant if there is an ending or a visitor has changed it, and lists him again if he is then not wanted.
