@@ -34,12 +34,13 @@ export function findTask(a: Adjudication): RowTag {
 export function listFindings(a: Adjudication): RowTag[] {
   const isOver = findGroup(a) === 'decided'
   if (isOver && a.status !== 'confirmed') return []
-  return (a.view?.evidence ?? []).flatMap(({ lines }) => lines).flatMap((line): RowTag[] => {
+  const tags = (a.view?.evidence ?? []).flatMap(({ lines }) => lines).flatMap((line): RowTag[] => {
     if (isRemark(line)) return a.attention === 'held_twice' ? [] : [{ text: t('queue.favour'), tone: 'favour' }]
     const isFace = line.kinds?.join() === 'face'
     if (line.side === 'against') return [{ text: isFace ? t('queue.face.other') : advice(line.text), tone: 'favour' }]
     return !isOver && line.side === 'for' && line.kinds?.[0] === 'face' ? [{ text: t('queue.face.close'), tone: 'plain' }] : []
   })
+  return [...new Map(tags.map((tag) => [tag.text, tag])).values()]
 }
 
 /** Lists what must be looked into. records are all those of the queue. */
