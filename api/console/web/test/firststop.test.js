@@ -47,7 +47,7 @@ test('the first window of a stop', { skip: missing && `missing ${missing}` }, as
     stop.getByRole('heading', { level: 2 }),
     stop.getByText(words['card.warning.armed']),
     findBanner(page, words[order]),
-    stop.getByRole('list', { name: words['step.label'] }).locator('[aria-current=step]', { hasText: words[step] }),
+    stop.getByRole('list', { name: words['steps'] }).locator('[aria-current=step]', { hasText: words[step] }),
     stop.getByRole('button', { name: words['photo.title'] }),
     stop.getByRole('button', { name: words['lead.reference'] }),
     stop.getByRole('row', { name: new RegExp(`^${words['sides.face']}`) }),

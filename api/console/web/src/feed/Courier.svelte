@@ -52,7 +52,7 @@
 {#if isAsking}
   <Ask title={t('courier.from', { name })} go={t('courier.read')} {sending} submit={take} close={() => (isAsking = false)}>
     <label class="button">
-      <input type="file" class="unseen" onchange={(e) => (file = e.currentTarget.files?.[0] ?? null)} />{file?.name ?? t('import.choose')}
+      <input type="file" class="unseen" onchange={(e) => (file = e.currentTarget.files?.[0] ?? null)} />{file?.name ?? t('file.choose')}
     </label>
     {#if sending.busy}<Progress text="{sent.done} / {sent.total}" {...sent} stop={() => sending.cancel()} />
     {:else if sent.total && !sending.problem}<Note>{t('run.partly')}</Note>{/if}

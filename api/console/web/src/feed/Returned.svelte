@@ -7,7 +7,7 @@
 
   let { returned, done }: { returned: Reading<Schemas['ReturnedList']>; done: () => unknown } = $props()
   const more = new Sending()
-  const heads = $derived([t('returned.record'), t('family.source'), t('today.tasks')])
+  const heads = $derived([t('entry.title'), t('family.source'), t('today.tasks')])
   const nameOf = (who: string) => (who.startsWith('post/') ? who.slice('post/'.length) : country(who))
   const joinNames = (all: string[]) => all.map(nameOf).join(', ')
 
@@ -46,7 +46,7 @@
               answer(api.POST('/v1/country/resumptions', { params: { header }, body: { recipient, reason }, signal }))} />
         </Note>
       {/each}
-      <Table label={t('returned.record')} {heads} rows={list.items} key={(r) => r.record}
+      <Table label={t('entry.title')} {heads} rows={list.items} key={(r) => r.record}
         none={list.differences || list.unsettled ? '' : t('returned.none')}>
         {#snippet row(r)}
           {const address = $derived(to(r.kind === 'entry' ? 'entries' : 'documents', r.record))}

@@ -54,7 +54,7 @@
     <div class="panel">
       <Empty icon={FileSpreadsheet}>
         <p>{t('import.help')} {kind.name === 'entries' ? t('import.help.entries') : ''}</p>
-        <label class="button main"><input type="file" class="unseen" onchange={chooseFile} />{t('import.choose')}</label>
+        <label class="button main"><input type="file" class="unseen" onchange={chooseFile} />{t('file.choose')}</label>
         <p role="status">{upload?.sending.busy ? t(upload.sending.state === 'waiting' ? 'send.waiting' : 'read.busy') : ''}</p>
       </Empty>
       {#if upload?.refusal}<Note role="alert">{explain(upload.refusal)}</Note>{/if}

@@ -28,7 +28,7 @@
   let changesOffset = $state(0)
   const changes = $derived(updated.slice(changesOffset, changesOffset + pageSize)
     .flatMap((step) => listChanges(step.line).map((change) => ({ step, change }))))
-  const changeHeads = $derived([t('run.line'), translateField('name'), t('plan.field'), t('plan.before'), t('plan.after')])
+  const changeHeads = $derived([t('run.line'), translateField('name'), t('field'), t('plan.before'), t('plan.after')])
 
   export function show(choice: string | number[]) {
     chosen = Array.isArray(choice) ? new Set(choice) : choice
@@ -60,7 +60,7 @@
 {#if updated.length}
   <Card title={t('plan.changes', { n: updated.length })}>
     {#snippet aside()}<Pager offset={changesOffset} total={updated.length} turn={(next) => (changesOffset = next)} />{/snippet}
-    <Table label={t('plan.field')} heads={changeHeads} rows={changes} key={({ step, change }) => step.line + change.key} none="">
+    <Table label={t('field')} heads={changeHeads} rows={changes} key={({ step, change }) => step.line + change.key} none="">
       {#snippet row({ step, change })}
         <th scope="row"><bdi>{step.sheet}</bdi> {step.row}</th>
         <td><bdi>{step.names?.[0]?.full ?? '–'}</bdi></td>

@@ -7,7 +7,7 @@
 </script>
 
 <div class="beside-main">
-  <Steps steps={stages.map((one) => t(`stage.${one}`))} reached={stages.indexOf(stage)} label={t('stage.all')} done={t('stage.done')} />
+  <Steps steps={stages.map((one) => t(`stage.${one}`))} reached={stages.indexOf(stage)} label={t('steps')} done={t('done')} />
   <bdi class="note id">{file}</bdi>
 </div>
 

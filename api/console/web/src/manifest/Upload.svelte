@@ -21,7 +21,7 @@
   <div class="field">
     <label class="button">
       <input type="file" class="unseen" onchange={choose} disabled={screening.running} aria-describedby="manifest-file" />
-      {t('manifest.choose')}
+      {t('file.choose')}
     </label>
     <p id="manifest-file" class={{ hint: !screening.file }}>
       {#if screening.file}<strong><bdi>{screening.file.name}</bdi></strong>{:else}{t('manifest.formats')}{/if}

@@ -61,7 +61,7 @@
   <p class="hint">
     {#if session.may('verdicts.read')}<a href={isAbroad ? to('reports') : to('second', stop.id)}>{ticket}</a>{:else}{ticket}{/if}
     {#if session.may('evidence.export') && session.may('audit.read') && stop.verdict === 'confirmed' && !isAbroad}
-      · <a href={to('log', `dossier/${stop.id}`)}>{t('dossier.title')}</a>
+      · <a href={to('log', `dossier/${stop.id}`)}>{t('dossier')}</a>
     {/if}
     {#if stop.shown}· {t('met.shown')} <bdi>{describeIdentity(stop.shown)}</bdi>
     {:else if stop.shown_unreachable}· {t('met.unreachable')}{/if}

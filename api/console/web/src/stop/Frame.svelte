@@ -51,7 +51,7 @@
     </div>
     {#if items.length}<ActionMenu {items} label={t('acts')} />{/if}
   </header>
-  <Steps steps={steps.map((step) => t(`step.${step}`))} {reached} label={t('step.label')} done={t('step.done')} />
+  <Steps steps={steps.map((step) => t(`step.${step}`))} {reached} label={t('steps')} done={t('done')} />
   {@render children()}
 </article>
 

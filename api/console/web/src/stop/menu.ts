@@ -42,7 +42,7 @@ function listCorrections(one: Opened, record: Adjudication, hasAttachment: boole
 
 export function listMenuItems(one: Opened, record: Adjudication, hasAttachment: boolean): MenuItem[] {
   const corrects = session.may('verdicts.decide') && !one.mustLookAgain
-  const courtFile = { label: t('record.dossier'), icon: Scale, run: () => location.assign(to('log', `dossier/${record.id}`)) }
+  const courtFile = { label: t('dossier'), icon: Scale, run: () => location.assign(to('log', `dossier/${record.id}`)) }
   return [
     ...listRareChoices(record, (choice) => one.chooseMeasure(choice), one.mustLookAgain),
     ...(corrects ? listCorrections(one, record, hasAttachment) : []),

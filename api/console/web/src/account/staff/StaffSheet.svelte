@@ -34,7 +34,7 @@
   {#if !staff.hasBegun && (!plan || staff.problems.length)}
     <Empty icon={FileSpreadsheet}>
       <p>{t('staff.help')}</p>
-      <label class="button main"><input type="file" class="unseen" onchange={pick} />{t('import.choose')}</label>
+      <label class="button main"><input type="file" class="unseen" onchange={pick} />{t('file.choose')}</label>
     </Empty>
   {/if}
   <Fault of={staff.sending.problem} />

@@ -31,6 +31,6 @@
 
 <Ask title={t('calibration.adopt')} go={t(change ? 'calibration.decide' : 'calibration.try')} {sending} submit={adopt} {close} reason={t('reason')} hint={t('reason.hint')}>
   <p>{t('calibration.adopt.help')}</p>
-  <label class="button"><input type="file" class="unseen" onchange={pick} />{file?.name ?? t('import.choose')}</label>
+  <label class="button"><input type="file" class="unseen" onchange={pick} />{file?.name ?? t('file.choose')}</label>
   {#if change}<Note role="status">{t('calibration.change', { now: change.now.version, then: change.then.version, cohort: cohort(change.then), n: number(change.templates) })}</Note>{/if}
 </Ask>

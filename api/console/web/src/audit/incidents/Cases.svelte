@@ -39,7 +39,7 @@
           {:else if c.late}<Tag tone="danger">{t('cases.late', { age: age(-left) })}</Tag>
           {:else}<Tag tone={left < soon ? 'warn' : 'calm'}>{t('cases.left', { age: age(left) })}</Tag>{/if}
         </td>
-        <td><Tag tone={c.met_at ? 'good' : 'warn'}>{t(c.closed_at ? 'act.closed' : c.met_at ? 'cases.answered' : 'cases.open')}</Tag></td>
+        <td><Tag tone={c.met_at ? 'good' : 'warn'}>{t(c.closed_at ? 'act.closed' : c.met_at ? 'cases.answered' : 'unit.trouble')}</Tag></td>
       {/snippet}
     </Table>
     {#if one}<Case {one} {write} changed={() => list.look()} close={() => (open = '')} />{/if}

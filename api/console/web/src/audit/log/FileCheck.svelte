@@ -24,7 +24,7 @@
 
 <Card title={t('check.title')}>
   <p class="hint">{t('check.help')}</p>
-  <label class="button main"><input type="file" class="unseen" onchange={check} />{t('import.choose')}</label>
+  <label class="button main"><input type="file" class="unseen" onchange={check} />{t('file.choose')}</label>
   <Fault of={sending.problem} />
   <div role="status">
     {#if file}<p class="id"><strong><bdi>{file.name}</bdi></strong> {sending.busy ? t('verdict.sending') : ''}</p>{/if}
@@ -33,7 +33,7 @@
       <Note tone={own ? 'good' : 'warn'}>{t(own ? 'check.own' : 'check.foreign')}</Note>
       <dl class="told">
         <dt>{t(own ? 'check.signer' : 'check.claimed')}</dt><dd><bdi>{country(signed.country)}, {authority} ({node})</bdi></dd>
-        <dt>{t(extract ? 'journal.title' : 'dossier.title')}</dt><dd><bdi>{made_by}</bdi>, {moment(made_at)}</dd>
+        <dt>{t(extract ? 'journal.title' : 'dossier')}</dt><dd><bdi>{made_by}</bdi>, {moment(made_at)}</dd>
         <dt>{t('dossier.recipient')}</dt><dd><bdi>{recipient}</bdi></dd>
         <dt>{t('check.fingerprint')}</dt><dd>{fingerprint}</dd>
       </dl>

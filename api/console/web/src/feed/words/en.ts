@@ -93,7 +93,6 @@ export default {
   'returned.courier': 'Without a link, ask for a file written with this option:',
   'returned.resume': 'Resume with the list as it is',
   'returned.resume.help': 'It loses the items that it has not given back, and those that the present rules do not show it.',
-  'returned.record': 'Item',
   'returned.none': 'Nothing to review. After a restore, the differences and returned entries appear here.',
   'returned.off': 'Off the list: decide whether it still holds.',
   'returned.missing': 'Write anew: {what}.',

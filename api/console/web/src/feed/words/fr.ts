@@ -102,7 +102,6 @@ export default {
   'returned.courier': 'Sans liaison, demandez un fichier écrit avec cette option :',
   'returned.resume': 'Reprendre avec la liste actuelle',
   'returned.resume.help': 'Le destinataire perd les fiches qu’il n’a pas rendues, et celles que les règles actuelles ne lui montrent pas.',
-  'returned.record': 'Fiche',
   'returned.none': 'Rien à revoir. Après une restauration, les écarts et les fiches rendues paraissent ici.',
   'returned.off': 'Hors de la liste : décidez si elle vaut encore.',
   'returned.missing': 'À ressaisir : {what}.',

@@ -94,7 +94,6 @@ export default {
   'returned.courier': 'Sem ligação, peça um ficheiro escrito com esta opção:',
   'returned.resume': 'Retomar com a lista atual',
   'returned.resume.help': 'O destinatário perde as fichas que não devolveu e as que as regras atuais não lhe mostram.',
-  'returned.record': 'Ficha',
   'returned.none': 'Nada a rever. Depois de um restauro, as diferenças e as fichas devolvidas aparecem aqui.',
   'returned.off': 'Fora da lista: decida se ainda é válido.',
   'returned.missing': 'A reescrever: {what}.',

@@ -39,7 +39,7 @@
 <table class="comparison">
   <thead>
     <tr>
-      <th scope="col"><span class="unseen">{t('sides.field')}</span></th>
+      <th scope="col"><span class="unseen">{t('field')}</span></th>
       {#each sides as side (side)}<th scope="col">{t(`sides.${side}`)}</th>{/each}
       {#if hasResults}<th scope="col"><span class="unseen">{t('sides.result')}</span></th>{/if}
     </tr>

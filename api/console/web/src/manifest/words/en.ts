@@ -1,7 +1,6 @@
 export default {
   'manifest.title': 'Screen a manifest',
   'manifest.help': 'The passenger list of a bus, a boat or a flight. Every traveller is searched; nothing from the file is kept.',
-  'manifest.choose': 'Choose the file',
   'manifest.formats': 'PAXLST message or table (FAL 6, CSV, xlsx, ods), up to 5,000 persons.',
   'manifest.reason.hint': 'For example, the flight or ferry and its time. It is kept in the log, so do not enter names.',
   'manifest.order': 'Dates in a table',

@@ -2,7 +2,6 @@ export default {
   'manifest.title': 'Contrôler un manifeste',
   'manifest.help':
     'La liste des passagers d’un bus, d’un bateau ou d’un vol. Chaque voyageur est comparé à la liste ; rien du fichier n’est conservé.',
-  'manifest.choose': 'Choisir le fichier',
   'manifest.formats': 'Message PAXLST ou tableau (FAL 6, CSV, xlsx, ods), 5 000 personnes au plus.',
   'manifest.reason.hint': 'Par exemple le vol ou le bac, et son heure. Elle est gardée dans le journal : pas de nom ici.',
   'manifest.order': 'Dates d’un tableau',

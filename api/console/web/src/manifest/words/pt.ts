@@ -1,7 +1,6 @@
 export default {
   'manifest.title': 'Controlar um manifesto',
   'manifest.help': 'A lista de passageiros de um autocarro, barco ou voo. Cada viajante é pesquisado; nada do ficheiro é guardado.',
-  'manifest.choose': 'Escolher o ficheiro',
   'manifest.formats': 'Mensagem PAXLST ou tabela (FAL 6, CSV, xlsx, ods), até 5000 pessoas.',
   'manifest.reason.hint': 'Por exemplo, o voo ou o barco e a hora. Fica no registo: não escreva nomes.',
   'manifest.order': 'Datas numa tabela',

@@ -6,7 +6,7 @@
   const check = new FaceCheck()
   let asking = $state(false)
   const repair = $derived(t('stored.repair', { n: check.repairable.length }))
-  const heads = $derived([t('returned.record'), t('stored.finding')])
+  const heads = $derived([t('entry.title'), t('stored.finding')])
   onDestroy(() => check.reading.cancel())
 </script>
 

@@ -10,7 +10,6 @@ export default {
   'more.differ': 'The photos sent do not seem to show one person.',
   'more.lost': 'Lost or stolen: another person may carry it.',
   'more.stated': 'Stated by the traveller, without a document.',
-  'sides.field': 'Field',
   'sides.stated': 'stated',
   'sides.traveller': 'Traveller',
   'sides.entry': 'Entry',

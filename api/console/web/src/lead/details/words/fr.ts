@@ -10,7 +10,6 @@ export default {
   'more.differ': 'Les photos envoyées ne semblent pas montrer une seule personne.',
   'more.lost': 'Perdu ou volé : une autre personne peut le porter.',
   'more.stated': 'Déclaré par le voyageur, sans document.',
-  'sides.field': 'Champ',
   'sides.stated': 'déclaré',
   'sides.traveller': 'Voyageur',
   'sides.entry': 'Fiche',

@@ -10,7 +10,6 @@ export default {
   'more.differ': 'As fotos enviadas não parecem mostrar uma só pessoa.',
   'more.lost': 'Perdido ou roubado: outra pessoa pode trazê-lo.',
   'more.stated': 'Declarado pelo viajante, sem documento.',
-  'sides.field': 'Campo',
   'sides.stated': 'declarado',
   'sides.traveller': 'Viajante',
   'sides.entry': 'Ficha',
