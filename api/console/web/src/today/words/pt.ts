@@ -17,7 +17,7 @@ export default {
   'today.leads': 'Pistas',
   'today.referrals': 'Encaminhadas',
   'today.hits': 'Confirmados',
-  'today.unknown': 'desconhecido',
+  'today.unknown': 'sem dados',
   'today.posts.none': 'Nenhum posto foi ainda usado.',
   'today.hour': 'Hora',
   'today.hours': 'Hora a hora: {post}',
