@@ -164,6 +164,7 @@ lint-console: $(CONSOLE)
 screenshots: build models demo-faces
 	@rm -rf var/pictures && mkdir -p var/pictures
 	VIGIE_SHOTS=$(CURDIR)/var/pictures node --test $(WEB)/test/pictures.test.js
+	mogrify -define webp:lossless=true -define webp:method=6 var/pictures/*.webp
 	rm -rf docs/pictures && cp -r var/pictures docs
 
 # Each package's tests without cgo and the face engine.

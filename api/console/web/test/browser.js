@@ -140,7 +140,7 @@ export async function fits(page, where) {
 async function blurFaces(page) {
   const undo = await page.evaluateHandle(() => {
     // The page's policy allows no inline style, but it allows a constructed sheet. The sheet covers pictures that come late.
-    const pictures = 'img:not([src$=".svg"]), video, canvas'
+    const pictures = 'img:not([src$=".svg"], [data-drawn]), video, canvas'
     const sheet = new CSSStyleSheet()
     sheet.replaceSync(`${pictures} { filter: blur(40px); clip-path: inset(0) }`)
     document.adoptedStyleSheets = [...document.adoptedStyleSheets, sheet]
@@ -156,12 +156,12 @@ async function blurFaces(page) {
   return () => undo.evaluate((run) => run())
 }
 
-/** Saves a screenshot of the page, or of options.element, with all faces blurred. It does nothing without VIGIE_SHOTS. */
+/** Saves a screenshot of the page, or of options.element, with all real faces blurred. It does nothing without VIGIE_SHOTS. */
 export async function shot(page, name, { element = page, ...options } = {}) {
   if (!shots) return
   if (options.fullPage) await page.evaluate(() => scrollTo(0, 0)) // the bar sticks to the window
   const unblur = await blurFaces(page)
-  await element.screenshot({ path: join(shots, `${name}.${options.type === 'jpeg' ? 'jpg' : 'png'}`), ...options })
+  await element.screenshot({ path: join(shots, `${name}.${options.type ?? 'png'}`), ...options })
   await unblur()
 }
 
