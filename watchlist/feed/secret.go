@@ -26,9 +26,10 @@ const domain = "vigie-feed/1 "
 // the origin, so all of its nodes derive the same salts; nobody else knows it.
 // A Salts is immutable.
 type Salts struct {
-	feed   ID
-	epoch  uint64
-	secret []byte
+	feed  ID
+	epoch uint64
+	// key is what HKDF extracts from the secret.
+	key []byte
 }
 
 // NewSalts derives salts from a secret of SecretSize random bytes.
@@ -39,7 +40,8 @@ func NewSalts(feed ID, epoch uint64, secret []byte) (*Salts, error) {
 	if len(secret) != SecretSize {
 		return nil, fmt.Errorf("a salt secret has %d bytes, not %d", SecretSize, len(secret))
 	}
-	return &Salts{feed: feed, epoch: epoch, secret: append([]byte(nil), secret...)}, nil
+	key, err := hkdf.Extract(sha256.New, secret, nil)
+	return &Salts{feed: feed, epoch: epoch, key: key}, err
 }
 
 // derive is HKDF-SHA-256 over the secret; info is a CBOR array that no other
@@ -49,7 +51,7 @@ func (s *Salts) derive(what, record string, revision uint64, number sharing.Grou
 	if err != nil {
 		return nil, err
 	}
-	return hkdf.Key(sha256.New, s.secret, nil, string(info), SaltSize)
+	return hkdf.Expand(sha256.New, s.key, string(info), SaltSize)
 }
 
 // of gives the salts of one leaf by group: those of the shown groups come from seed,
