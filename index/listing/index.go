@@ -38,7 +38,7 @@ func (x *Index) Apply(changes []watchlist.Change, index uint64) error {
 		if c.Entry == nil {
 			delete(x.rows, c.ID)
 		} else {
-			x.rows[c.ID] = NewRow(c.Entry)
+			x.rows[c.ID] = newIndexedRow(c.Entry)
 			x.link(x.rows[c.ID])
 		}
 		x.noteChange(old, x.rows[c.ID])
@@ -54,7 +54,7 @@ func (x *Index) Rebuild(entries iter.Seq2[*watchlist.Entry, error], index uint64
 		if err != nil {
 			return fmt.Errorf("rebuild the listing index: %w", err)
 		}
-		rows[e.ID] = NewRow(e)
+		rows[e.ID] = newIndexedRow(e)
 	}
 	x.mu.Lock()
 	defer x.mu.Unlock()

@@ -40,7 +40,7 @@ type Row struct {
 	ReviewBy, ExpiresAt, CreatedAt, UpdatedAt int64
 	Extensions                                int
 	LegalBasis, CaseReference                 string
-	// Keys are those by which the row of a file may find the entry; see edition.HashKeys.
+	// Keys are those by which the row of a file may find the entry; see edition.HashKeys. Only the rows of an Index have them.
 	Keys []uint32
 	// Forecast belongs to the one who counts the entries.
 	Forecast Forecast
@@ -83,7 +83,7 @@ func NewRow(e *watchlist.Entry) *Row {
 	}
 	r := &Row{
 		ID: e.ID, Person: e.Person, Kind: unique.Make(Kind{e.Origin, e.Status, e.Category, caveats.String(), len(e.Objects) > 0}),
-		Making: unique.Make(edition.DescribeMaking(e)), Keys: edition.HashKeys(e), LegalBasis: e.LegalBasis, CaseReference: e.CaseReference,
+		Making: unique.Make(edition.DescribeMaking(e)), LegalBasis: e.LegalBasis, CaseReference: e.CaseReference,
 		ReviewBy: e.ReviewBy, ExpiresAt: e.ExpiresAt, CreatedAt: e.CreatedAt, UpdatedAt: e.UpdatedAt, Extensions: len(e.Extensions),
 	}
 	if len(e.Names) > 0 {
@@ -92,6 +92,12 @@ func NewRow(e *watchlist.Entry) *Row {
 	if e.Status == watchlist.StatusWithdrawn {
 		r.withdrawnAs = joinNameAndCase(e)
 	}
+	return r
+}
+
+func newIndexedRow(e *watchlist.Entry) *Row {
+	r := NewRow(e)
+	r.Keys = edition.HashKeys(e)
 	return r
 }
 

@@ -196,7 +196,7 @@ func applySetChange(old *watchlist.Entry, in *client.SetChange) *watchlist.Entry
 	return e
 }
 
-// completePut checks a write as the state machine will, so that a preview finds the same, and returns its size in a batch.
+// completePut checks a change of terms as the state machine will, so that a preview finds the same, and returns its size in a batch.
 func completePut(put *command.EntryPut, old *watchlist.Entry, assessment string) (int, error) {
 	e := &put.Entry
 	if e.ReviewBy > e.ExpiresAt {
@@ -212,7 +212,7 @@ func completePut(put *command.EntryPut, old *watchlist.Entry, assessment string)
 		}
 		put.Assessment = assessment
 	}
-	e.Extensions, e.Creation, e.AlertOverride = nil, nil, nil // the state machine keeps them
+	*put = put.KeepTermsOnly()
 	return measurePut(put, old)
 }
 

@@ -118,9 +118,13 @@ func (a *setAct) run(ctx context.Context, env *cli.Env) error {
 	asks := !a.DryRun && !a.Yes && (env.IsAttended() || in.Act != "")
 	plan, done := &setReport{DryRun: true}, &setReport{isShown: asks}
 	batch := fmt.Sprintf("change-%s-%s", time.Now().UTC().Format("20060102"), uuid.NewString()[:8])
-	plan.bar = env.Progress(len(a.ids), "checking the entries")
-	if err := plan.send(ctx, env.Client(), batch, in, a.DryRun || asks); err != nil {
-		return cli.ExplainInterruption(ctx, err, "Nothing was changed.")
+	// The count is for a question or a bar. Without either, a change of sharing or review dates needs none.
+	isCounted := a.DryRun || asks || in.Act != "" || cli.IsTerminal(env.Err)
+	if isCounted {
+		plan.bar = env.Progress(len(a.ids), "checking the entries")
+		if err := plan.send(ctx, env.Client(), batch, in, a.DryRun || asks); err != nil {
+			return cli.ExplainInterruption(ctx, err, "Nothing was changed.")
+		}
 	}
 	if len(plan.Results) == 0 && in.Act != "" {
 		return errors.New(env.Language().Text("none of your entries fits: 'vigie entry list' takes the same filters"))
@@ -145,7 +149,12 @@ func (a *setAct) run(ctx context.Context, env *cli.Env) error {
 	}
 	done.bar = env.Progress(len(plan.Results), "changing the entries")
 	forget := context.AfterFunc(ctx, func() { env.Tell("Waiting for the write that is on its way. A second Ctrl-C ends at once.") })
-	err := done.sendCounted(ctx, env.Client(), batch, in, plan.Results)
+	var err error
+	if isCounted {
+		err = done.sendCounted(ctx, env.Client(), batch, in, plan.Results)
+	} else {
+		err = done.send(ctx, env.Client(), batch, in, false)
+	}
 	forget()
 	if err != nil && len(done.Results) == 0 {
 		return cli.ExplainInterruption(ctx, err, "Nothing was changed.")
