@@ -33,6 +33,7 @@ func (r *Record) repeatsEntry(digest string) bool {
 		return false
 	}
 	stored, own := strings.Split(digest, "."), strings.Split(DigestEntry(&r.Entry), ".")
+	isStated := func(name string) bool { return slices.Contains(u.ListWholeFields(), name) }
 	return len(stored) == len(own) && stored[0] == own[0] &&
-		(stored[1] == own[1] || !slices.Contains(u.Fields, "issued")) && (stored[2] == own[2] || !slices.Contains(u.Fields, "review_by"))
+		(stored[1] == own[1] || !isStated("issued")) && (stored[2] == own[2] || !isStated("review_by"))
 }

@@ -163,6 +163,6 @@ func (l *List) ApplyMatches(matches []Match) {
 	l.joinMergedRows(byLine)
 	l.settlePlan()
 	for _, r := range l.Records {
-		r.IsUnchanged = r.Update != nil && r.repeatsEntry(byLine[r.Line].Digest)
+		l.StepAt(r.Line).IsUnchanged = r.Update != nil && r.repeatsEntry(byLine[r.Line].Digest)
 	}
 }

@@ -38,6 +38,8 @@ type Step struct {
 	Cells   []string
 	Person  *watchlist.Entry
 	Outcome Outcome
+	// IsUnchanged tells that the row's update repeats its entry, so that it need not be sent.
+	IsUnchanged bool
 	// Holds are the open questions about the person.
 	Holds []*Hold
 
@@ -130,9 +132,21 @@ func (l *List) Locate(problems []Problem) []Problem {
 	return problems
 }
 
+func (l *List) findStep(line int) (at int, found bool) {
+	return slices.BinarySearchFunc(l.Plan, line, func(s *Step, line int) int { return s.Line - line })
+}
+
+// NameLine returns the name of a line's person, or "".
+func (l *List) NameLine(line int) string {
+	if at, found := l.findStep(line); found {
+		return IdentityOf(l.Plan[at].Person).Name
+	}
+	return ""
+}
+
 // StepAt returns the step of a line, and adds it to the plan if it is not there.
 func (l *List) StepAt(line int) *Step {
-	at, found := slices.BinarySearchFunc(l.Plan, line, func(s *Step, line int) int { return s.Line - line })
+	at, found := l.findStep(line)
 	if !found {
 		l.Plan = slices.Insert(l.Plan, at, &Step{Line: line, Person: &watchlist.Entry{}, Outcome: Add})
 	}

@@ -38,8 +38,6 @@ type Record struct {
 
 	// Update is set when the record changes only some fields of the entry with its ID; see List.ApplyMatches.
 	Update *PartialUpdate
-	// IsUnchanged tells that the update repeats its entry, so that it need not be sent.
-	IsUnchanged bool
 	// Review is set for the row of a review sheet. Of Entry, only ID and Revision then count.
 	Review *Review
 }

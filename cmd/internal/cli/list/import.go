@@ -322,12 +322,12 @@ func (im *importRun) print(stopped error) error {
 	listfile.SortByLine(r.Problems)
 	listfile.SortByLine(r.Warnings)
 	if r.Plan != nil {
-		r.Plan.fill(im.list, im.results)
+		r.Plan.fill(im.list, im.results, r.DryRun || im.env.JSON)
 		r.Problems, r.Warnings = im.list.Locate(r.Problems), im.list.Locate(r.Warnings)
 	}
 	return im.env.Emit(r, func(w io.Writer) {
 		if r.Reading.write(w); r.Plan != nil {
-			r.Plan.writeSteps(w, r.DryRun)
+			r.Plan.writeSteps(w)
 			r.Plan.writeGone(w)
 		}
 		writeFindings(w, r.Lines, r.Good, im.report.Problems, im.report.Warnings, im.describeFinding)

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"net/http"
+	"slices"
 
 	"vigie/api/client"
 	"vigie/cmd/internal/cli"
@@ -40,6 +41,7 @@ func (im *importRun) recognise(ctx context.Context, source string) error {
 func (im *importRun) askRecognition(
 	ctx context.Context, req client.RecognitionRequest, persons []listfile.Identity,
 ) (*client.Recognition, error) {
+	req.Persons = slices.Grow(req.Persons, len(persons))
 	for _, id := range persons {
 		req.Persons = append(req.Persons, client.ListedPerson(id))
 	}

@@ -31,9 +31,9 @@ type plan struct {
 	// Unfinished tells that this import, or an earlier one of its list, has left something to decide.
 	Unfinished bool `json:"unfinished,omitempty"`
 
-	// sources are the names of the lists that have editions, and names has the name in each row of the file.
+	// sources are the names of the lists that have editions.
 	sources []string
-	names   map[int]string
+	list    *listfile.List
 	// heldRows names the rows of each of Holds.
 	heldRows []string
 }
@@ -61,16 +61,14 @@ func isHeld(p listfile.Problem) bool {
 	return p.Code == listfile.CodeHeld || p.Code == codeListed || p.Code == listfile.CodeRowsDiffer
 }
 
-// fill makes the steps from the list and from what the node has said of its lines.
-func (p *plan) fill(list *listfile.List, results map[int]client.ImportResult) {
-	p.Counts, p.Steps = map[listfile.Outcome]int{}, make([]planStep, 0, len(list.Plan))
-	p.names = map[int]string{}
+// fill makes the steps from the list and from what the node has said of its lines. Unless all are wanted, it leaves out those that
+// need no second look.
+func (p *plan) fill(list *listfile.List, results map[int]client.ImportResult, wantsAll bool) {
+	p.list, p.Counts, p.Steps = list, map[listfile.Outcome]int{}, []planStep{}
 	for _, s := range list.Plan {
-		p.names[s.Line] = listfile.IdentityOf(s.Person).Name
 		r := results[s.Line]
 		step := planStep{
-			Line: listfile.RowOf(s.Line), Sheet: s.Sheet, Outcome: s.Outcome, Entry: string(s.Person.ID), Person: describePerson(s.Person),
-			Cells: s.Cells, Changes: r.Changes,
+			Line: listfile.RowOf(s.Line), Sheet: s.Sheet, Outcome: s.Outcome, Entry: string(s.Person.ID), Cells: s.Cells, Changes: r.Changes,
 		}
 		switch {
 		case len(r.Errors) > 0 && r.Errors[0].Code == codeListed,
@@ -82,10 +80,15 @@ func (p *plan) fill(list *listfile.List, results map[int]client.ImportResult) {
 			step.Outcome = listfile.Add
 		case len(r.Changes) > 0:
 			step.Outcome = listfile.Update
-		case r.Outcome != "":
+		case r.Outcome != "" || s.IsUnchanged:
 			step.Outcome = listfile.Unchanged
 		}
 		step.IsOtherPerson = len(r.Errors) > 0 && r.Errors[0].Code == listfile.CodeOtherPerson
+		p.Counts[step.Outcome]++
+		if !wantsAll && step.Outcome != listfile.Update && step.Outcome != listfile.Held && !step.IsOtherPerson {
+			continue
+		}
+		step.Person = describePerson(s.Person)
 		if stored := r.Person; stored != nil && (step.IsOtherPerson || !statesIdentity(s.Person, stored)) {
 			step.Person = describeStored(stored)
 		}
@@ -93,11 +96,10 @@ func (p *plan) fill(list *listfile.List, results map[int]client.ImportResult) {
 		if i := r.Instruction; i != nil {
 			step.Action, step.End = watchlist.Action(i.Action), i.ExpiresAt.UTC().Format(time.DateOnly)
 			step.Dangers = listDangers(i.Warnings, i.Caveats)
-		} else if step.Outcome == listfile.Add {
+		} else if step.Outcome == listfile.Add || s.IsUnchanged {
 			step.Action, step.End = s.Person.Action, time.UnixMilli(s.Person.ExpiresAt).UTC().Format(time.DateOnly)
 		}
 		p.Steps = append(p.Steps, step)
-		p.Counts[step.Outcome]++
 	}
 	for _, hold := range list.Holds {
 		shown := *hold
@@ -128,7 +130,7 @@ const maxShownLines = 12
 func (p *plan) nameRows(lines []int) string {
 	var rows []string
 	for _, line := range lines[:min(len(lines), maxShownLines)] {
-		rows = append(rows, strings.TrimSuffix(fmt.Sprintf("%d (%s)", listfile.RowOf(line), p.names[line]), " ()"))
+		rows = append(rows, strings.TrimSuffix(fmt.Sprintf("%d (%s)", listfile.RowOf(line), p.list.NameLine(line)), " ()"))
 	}
 	if more := len(lines) - maxShownLines; more > 0 {
 		return fmt.Sprintf("%s and %d more", strings.Join(rows, ", "), more)
@@ -153,7 +155,7 @@ func (im *importRun) describeFinding(p listfile.Problem) string {
 	if strings.HasPrefix(p.Field, "/") {
 		p.Field = spellOut(p.Field)
 	}
-	return strings.TrimPrefix(im.report.Plan.names[p.Line]+", "+im.list.Locate([]listfile.Problem{p})[0].Error(), ", ")
+	return strings.TrimPrefix(im.list.NameLine(p.Line)+", "+im.list.Locate([]listfile.Problem{p})[0].Error(), ", ")
 }
 
 // statesIdentity reports whether a row has the stored name and birth.
@@ -195,17 +197,10 @@ func describePerson(e *watchlist.Entry) string {
 	return strings.Join(parts, ", ")
 }
 
-// writeSteps prints a table of the persons, and one of the changes. A real run leaves out those that need no second look.
-func (p *plan) writeSteps(w io.Writer, isDryRun bool) {
-	steps := slices.DeleteFunc(slices.Clone(p.Steps), func(s planStep) bool {
-		return !isDryRun && s.Outcome != listfile.Update && s.Outcome != listfile.Held && !s.IsOtherPerson
-	})
-	isPlainUpdate := func(s planStep) bool { return s.Outcome == listfile.Update && !s.IsOtherPerson }
-	if rest := slices.DeleteFunc(slices.Clone(steps), isPlainUpdate); !isDryRun && !cli.IsPiped(w) && len(steps)-len(rest) > maxListed {
-		steps = rest // The summary counts them.
-	}
+// writeSteps prints a table of the persons, and one of the changes.
+func (p *plan) writeSteps(w io.Writer) {
 	var changes [][]any
-	for i, s := range steps {
+	for i, s := range p.Steps {
 		if i == 0 {
 			cli.Row(w)
 			cli.Head(w, "RESULT", "ROW", "NAME", "ACTION", "DANGERS", "UNTIL", "DETAILS")
@@ -236,7 +231,7 @@ func (p *plan) writeSteps(w io.Writer, isDryRun bool) {
 		}
 		cli.Row(w, change...)
 	}
-	if len(steps) > 0 {
+	if len(p.Steps) > 0 {
 		cli.Row(w)
 	}
 }

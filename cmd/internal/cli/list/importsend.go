@@ -92,8 +92,8 @@ type pendingLine struct {
 // loadUnsent returns a line and the bytes of its photos, or nil if an earlier run has left nothing of it to send.
 func (s *sender) loadUnsent(ctx context.Context, rec *listfile.Record) (*pendingLine, int, error) {
 	step, done := s.journal.Done(rec.Line, 0)
-	if rec.IsUnchanged && string(rec.Entry.ID) != s.deriveEntryID(rec.Line) {
-		s.recordUnchanged(rec)
+	if rec.Update != nil && s.im.list.StepAt(rec.Line).IsUnchanged && string(rec.Entry.ID) != s.deriveEntryID(rec.Line) {
+		s.updateReport(func(r *importReport) { r.Reading.countUpdate(false) })
 		return nil, 0, nil
 	}
 	if id := rec.Entry.ID; id != "" && id != step.Entry && rec.Entry.Revision == 0 {
@@ -119,19 +119,6 @@ func (s *sender) loadUnsent(ctx context.Context, rec *listfile.Record) (*pending
 	return &pc, pc.size, err
 }
 
-// recordUnchanged records what the node would answer to a line that repeats its entry.
-func (s *sender) recordUnchanged(rec *listfile.Record) {
-	e := &rec.Entry
-	instruction := &client.LineInstruction{Action: client.Action(e.Action), ExpiresAt: time.UnixMilli(e.ExpiresAt), Caveats: e.Caveats}
-	for _, warning := range e.Warnings {
-		instruction.Warnings = append(instruction.Warnings, client.SafetyWarning(warning))
-	}
-	s.updateReport(func(r *importReport) {
-		r.Reading.countUpdate(false)
-		s.im.results[rec.Line] = client.ImportResult{Outcome: "unchanged", Instruction: instruction}
-	})
-}
-
 // post sends lines in one request.
 //
 // Each entry has an id that follows from batch and line: a line that was written
@@ -140,7 +127,7 @@ func (s *sender) recordUnchanged(rec *listfile.Record) {
 // a chunk differs from run to run.) Photos go along with their line and not after
 // it, since an undo leaves entries alone that were changed after the batch.
 func (s *sender) post(ctx context.Context, open []pendingLine) (*http.Response, error) {
-	req := client.ImportRequest{Label: s.im.nameBatch()}
+	req := client.ImportRequest{Label: s.im.nameBatch(), Lines: make([]client.ImportLine, 0, len(open))}
 	for _, pc := range open {
 		line := client.ImportLine{Line: pc.rec.Line, Id: s.deriveEntryID(pc.rec.Line), Entry: EntryInput(&pc.rec.Entry)}
 		line.Source, line.Update = toEntrySource(pc.rec.Entry.Source), (*client.LineUpdate)(pc.rec.Update)
@@ -169,12 +156,20 @@ func (s *sender) post(ctx context.Context, open []pendingLine) (*http.Response, 
 // recordResults records the result of each line and returns the lines to send again. A line of which the node refuses a photo
 // goes again without that photo: the entry counts.
 func (s *sender) recordResults(sent []pendingLine, report *client.ImportReport) (again []pendingLine, err error) {
-	results := map[int]client.ImportResult{}
+	results := make(map[int]client.ImportResult, len(sent))
 	for _, r := range report.Results {
 		results[r.Line] = r
 	}
 	s.updateReport(func(*importReport) {
-		maps.Copy(s.im.results, results)
+		for _, pc := range sent {
+			r := results[pc.rec.Line]
+			isAsPlanned := r.Outcome == "created" && pc.rec.Entry.ID == "" && r.Person == nil && len(r.Warnings) == 0
+			if isAsPlanned { // Most lines of a long list are, and the plan needs nothing of them.
+				delete(s.im.results, r.Line)
+			} else {
+				s.im.results[r.Line] = r
+			}
+		}
 		maps.Copy(s.im.names, report.Names)
 	})
 	for _, pc := range sent {
