@@ -174,7 +174,7 @@ test('a question that is skipped on a dead link reaches the queue, Today and the
   await skipped.getByText('Fatou NDIAYE').waitFor()
   assert.equal(await skipped.count(), 1)
   await openScreen(office, 'today')
-  await office.getByText(/Personne fichée.: Fatou NDIAYE/).scrollIntoViewIfNeeded()
+  await office.getByText(/Piste.: Fatou NDIAYE/).scrollIntoViewIfNeeded()
   await office.getByText('Question laissée sans réponse').waitFor()
   await inspect(office, '11-today')
   await openScreen(desk, 'shift')
