@@ -101,7 +101,7 @@ test('an officer and the second line make a hit together; one person alone does 
   await officer.context.close()
 
   // The same person twice is one person.
-  await page.getByRole('link', { name: 'Voyageur' }).click()
+  await page.getByRole('link', { name: 'Voyageur', exact: true }).click()
   await search(page, wanted)
   const confirm = async () => {
     await page.keyboard.press('Alt+2')
