@@ -42,7 +42,7 @@ test('whoever has several screens goes from one to the other, and an officer has
   await page.getByRole('link', { name: 'Hit reports' }).click()
   await page.getByRole('heading', { name: 'Received: our entries abroad' }).waitFor()
   await accessible(page, 'hit reports')
-  await page.getByRole('link', { name: 'Traveller' }).click()
+  await page.getByRole('link', { name: 'Traveller', exact: true }).click()
   await page.getByRole('heading', { name: 'Traveller' }).waitFor()
   assert.deepEqual(wrong, [])
   await context.close()
