@@ -63,6 +63,11 @@ func Start(ctx context.Context, binary string, entries int) (c *Country, err err
 	if err := c.Pair(ctx, c.Courier, "--courier"); err != nil {
 		return c, err
 	}
+	// The first backup follows the first entry, and would fall into some step. The last release has no such command, and makes none.
+	if _, err := c.addEntry(ctx); err != nil {
+		return c, err
+	}
+	_, _ = c.Run(ctx, c.Home.Admin.ContextFile, "", "backup", "now")
 	c.firstImport, err = c.Measure(ctx, func() error { return c.importPersons(ctx, c.listed, "--source", "gazette") })
 	return c, err
 }
