@@ -73,7 +73,12 @@ func splitName(text string) (main string, others []otherName) {
 }
 
 // joinFiliation writes "O/ Ahmed" as "O/Ahmed", so that the slash is not taken for one between two names.
-func joinFiliation(text string) string { return filiation.ReplaceAllString(text, "$1") }
+func joinFiliation(text string) string {
+	if !strings.Contains(text, "/") {
+		return text
+	}
+	return filiation.ReplaceAllString(text, "$1")
+}
 
 func splitAtMarkers(text string) (main string, others []otherName) {
 	found := nameMarker.FindAllStringSubmatchIndex(text+" ", -1)
@@ -191,7 +196,8 @@ func FullNames(text string) []watchlist.Name {
 // breakBetweenNames takes line breaks for separators if every line could be a whole name.
 func breakBetweenNames(text string) string {
 	lines := strings.Split(text, "\n")
-	if slices.ContainsFunc(lines, func(line string) bool { return len(strings.Fields(line)) < 2 || nameMarker.MatchString(line) }) {
+	isNoName := func(line string) bool { return len(strings.Fields(line)) < 2 || nameMarker.MatchString(line) }
+	if len(lines) == 1 || slices.ContainsFunc(lines, isNoName) {
 		return text
 	}
 	return strings.Join(lines, ";")

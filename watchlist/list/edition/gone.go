@@ -3,6 +3,7 @@ package edition
 import (
 	"slices"
 	"strings"
+	"sync"
 	"unicode"
 
 	"vigie/watchlist"
@@ -40,7 +41,7 @@ type doubter struct {
 }
 
 func newDoubter(lines []*person) *doubter {
-	d := &doubter{byDocument: map[string]*person{}, caseSizes: map[string]int{}, budget: maxComparisons}
+	d := &doubter{byDocument: map[string]*person{}, caseSizes: make(map[string]int, len(lines)), budget: maxComparisons}
 	for _, l := range lines {
 		d.caseSizes[l.reference]++
 		switch state := l.line.State; {
@@ -85,16 +86,20 @@ func (d *doubter) mayConcern(l, e *person) bool {
 
 // listGone lists the members of a list that its lines no longer want. shared has the entries with a part from elsewhere.
 func listGone(lines, members []*person, shared map[watchlist.EntryID]bool, takenOff *takenoff.Index, isExcerpt bool) (gone []Gone) {
+	if len(members) == 0 {
+		return nil
+	}
 	doubts := newDoubter(lines)
 	// A file that has nobody of the list is more likely the wrong file.
 	doubtsAbsence := len(filter(members, isSingle)) == len(members)
-	byEntry, byName := map[watchlist.EntryID][]*person{}, groupByName(lines)
+	byEntry := make(map[watchlist.EntryID][]*person, len(lines))
+	byName := sync.OnceValue(func() map[string][]*person { return groupByName(lines) })
 	for _, l := range lines {
 		if l.partner != nil {
 			byEntry[l.partner.entry.ID] = append(byEntry[l.partner.entry.ID], l)
 		}
 	}
-	seen := map[watchlist.EntryID]bool{}
+	seen := make(map[watchlist.EntryID]bool, len(members))
 	for _, e := range members {
 		id := e.entry.ID
 		if seen[id] {
@@ -120,7 +125,7 @@ func listGone(lines, members []*person, shared map[watchlist.EntryID]bool, taken
 			// The row has ended an entry before, and somebody has listed the person again by hand.
 			g.Reason = listfile.GoneUnsure
 		case g.Reason == listfile.GoneClosed:
-			g.Kind = findKind(byEntry[id], byName)
+			g.Kind = findKind(byEntry[id], byName())
 		}
 		gone = append(gone, g)
 	}
@@ -137,9 +142,9 @@ func groupByName(lines []*person) map[string][]*person {
 
 // closeLifted closes the held lines that say that their measure is lifted, if nothing leaves a doubt about person or case.
 func closeLifted(lines []*person) {
-	byName := groupByName(lines)
+	byName := sync.OnceValue(func() map[string][]*person { return groupByName(lines) })
 	for _, l := range lines {
-		if l.line.State == listfile.LineHeld && l.partner != nil && findKind([]*person{l}, byName) == watchlist.EndLifted {
+		if l.line.State == listfile.LineHeld && l.partner != nil && findKind([]*person{l}, byName()) == watchlist.EndLifted {
 			l.line.State = listfile.LineClosed
 		}
 	}

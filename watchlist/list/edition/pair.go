@@ -96,8 +96,9 @@ func withinCase(rules []rule) (narrowed []rule) {
 // pair applies rules, one after the other, to the lines and entries that have no partner yet.
 func pair(lines, entries []*person, rules []rule) {
 	for _, r := range rules {
-		byKey := map[string][]*person{}
-		for _, e := range filter(entries, isSingle) {
+		single := filter(entries, isSingle)
+		byKey := make(map[string][]*person, len(single))
+		for _, e := range single {
 			for _, key := range r.keys(e) {
 				byKey[key] = append(byKey[key], e)
 			}
@@ -139,6 +140,11 @@ func (r rule) apply(lines []*person, byKey map[string][]*person) {
 
 func isSingle(p *person) bool { return p.partner == nil }
 
-func filter(all []*person, keep func(*person) bool) []*person {
-	return slices.DeleteFunc(slices.Clone(all), func(p *person) bool { return !keep(p) })
+func filter(all []*person, keep func(*person) bool) (kept []*person) {
+	for _, p := range all {
+		if keep(p) {
+			kept = append(kept, p)
+		}
+	}
+	return kept
 }

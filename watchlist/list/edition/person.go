@@ -30,6 +30,9 @@ type person struct {
 }
 
 func sortWords(text string) string {
+	if text == "" {
+		return ""
+	}
 	words := cell.Words(text)
 	slices.Sort(words)
 	return strings.Join(words, " ")

@@ -76,7 +76,7 @@ func Recognise(
 	pair(lines, members, withinCase(correctionRules))
 	pair(open, members, correctionRules)
 	members = slices.Concat(filter(merged, isMember), members)
-	listed, shared := map[watchlist.EntryID]bool{}, map[watchlist.EntryID]bool{}
+	listed, shared := make(map[watchlist.EntryID]bool, len(members)), map[watchlist.EntryID]bool{}
 	for _, e := range members {
 		listed[e.entry.ID] = true
 	}
@@ -85,6 +85,7 @@ func Recognise(
 	}
 	m := newMatcher(lines, members, live, listed, name)
 	m.takenOff, m.shared, m.standingOf, m.isExcerpt = takenOff, shared, standingOf, isExcerpt
+	matches = slices.Grow(matches, min(len(lines), len(stored)))
 	for _, l := range lines {
 		if match := m.match(l); match.Relation != "" {
 			matches = append(matches, match)

@@ -94,7 +94,7 @@ func TestSieveChangesNoRecognition(t *testing.T) {
 		wantMatches, wantGone := Recognise(slices.Clone(file), all, nobody, name, isExcerpt)
 		some := sift(NewSieve(file, name, isExcerpt), entries)
 		matches, gone := Recognise(slices.Clone(file), some, nobody, name, isExcerpt)
-		if !reflect.DeepEqual(matches, wantMatches) || !reflect.DeepEqual(gone, wantGone) {
+		if !slices.Equal(matches, wantMatches) || !reflect.DeepEqual(gone, wantGone) {
 			t.Fatalf("seed %d: %+v and %d gone, want %+v and %d", seed, matches, len(gone), wantMatches, len(wantGone))
 		}
 		proposed := ProposeList(file, sift(NewSieve(file, "", true), entries), sizes, "file")

@@ -20,7 +20,7 @@ const maxSmallCase = 8
 
 // listStrays returns the wanted lines that have found no entry of their own list, and the members that no line has found.
 func listStrays(lines, members []*person, listed map[watchlist.EntryID]bool) (fresh, vanished []*person) {
-	hasLine := map[watchlist.EntryID]bool{}
+	hasLine := make(map[watchlist.EntryID]bool, len(lines))
 	for _, l := range lines {
 		if l.partner != nil && listed[l.partner.entry.ID] {
 			hasLine[l.partner.entry.ID] = true
