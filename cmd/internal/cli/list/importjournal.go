@@ -56,7 +56,7 @@ func (im *importRun) openJournal(ctx context.Context) (_ *Journal, path string, 
 			return nil, "", hint.Wrap(errors.New("no journal can be written, so a second run would enter everybody again"),
 				"Set XDG_STATE_HOME to a folder in which you may write.")
 		}
-		j, err := ReadJournal("", JournalHeader{Batch: drawBatchID()}) // A second run recognises the persons who were written.
+		j, err := ReadJournal("", JournalHeader{Batch: drawBatchID(), HasRisingIDs: true}) // A second run recognises the persons who were written.
 		return j, "", err
 	}
 	if im.sheet != "" {
@@ -102,7 +102,7 @@ func (im *importRun) openJournalAt(path string) (*Journal, error) {
 			return nil, err
 		}
 	}
-	j, err := open(path, JournalHeader{Batch: drawBatchID(), Input: DigestInput(im.input), Mapping: im.mapSum})
+	j, err := open(path, JournalHeader{Batch: drawBatchID(), Input: DigestInput(im.input), Mapping: im.mapSum, HasRisingIDs: true})
 	if errors.Is(err, ErrOtherInput) && im.bySource && !im.flags.restart {
 		im.flags.restart = true
 		return im.openJournalAt(path)

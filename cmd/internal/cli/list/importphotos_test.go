@@ -135,6 +135,14 @@ func TestImportEntryIDs(t *testing.T) {
 		}
 		seen[id] = true
 	}
+	early := s.deriveEntryID(2)
+	j.header.HasRisingIDs = true
+	if ids := []string{s.deriveEntryID(2), s.deriveEntryID(600), s.deriveEntryID(1200), s.deriveEntryID(9000)}; !slices.IsSorted(ids) {
+		t.Errorf("the ids of later lines are not higher: %v", ids)
+	}
+	if j.header.HasRisingIDs = false; s.deriveEntryID(9000)[:17] != early[:17] {
+		t.Error("the journal of an earlier release gives its lines other ids")
+	}
 }
 
 func jpegBytes(t *testing.T, m image.Image) []byte {

@@ -28,6 +28,8 @@ const (
 	// parallelRequests is how many requests run at once: a node encodes faces on all cores while other writes wait for the
 	// disks.
 	parallelRequests = 4
+	// linesPerMillisecond is how many lines share the time in their ids. Journals rely on it.
+	linesPerMillisecond = 512
 )
 
 // sender writes records to a node and notes what is done in the journal.
@@ -281,6 +283,10 @@ func (s *sender) deriveEntryID(line int) string {
 		if t, err := time.Parse("20060102", batch[7:15]); err == nil {
 			ms = uint64(t.UnixMilli())
 		}
+	}
+	if s.journal.header.HasRisingIDs {
+		// The lines of a request then lie together in the node's file. Spread over it, each would have a page written again.
+		ms += uint64(line / linesPerMillisecond)
 	}
 	copy(sum[:6], binary.BigEndian.AppendUint64(nil, ms<<16))
 	return formatID(s.origin, sum)

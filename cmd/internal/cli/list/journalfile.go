@@ -23,6 +23,8 @@ type JournalHeader struct {
 	Batch   watchlist.BatchID `json:"batch"`
 	Input   string            `json:"input_sha256"`
 	Mapping string            `json:"mapping_sha256,omitempty"`
+	// HasRisingIDs is false in the journals of earlier releases, whose lines must keep their ids.
+	HasRisingIDs bool `json:"rising_ids,omitempty"`
 }
 
 // JournalStep is one finished step of one line.
