@@ -2,6 +2,7 @@ package listing
 
 import (
 	"cmp"
+	"iter"
 	"slices"
 	"sort"
 	"strings"
@@ -149,7 +150,9 @@ func (o Order) Compare(a, b *Row) int {
 func (o Order) Update(sorted, gone, added []*Row) []*Row {
 	isGone := map[*Row]bool{}
 	for _, r := range gone {
-		isGone[r] = true
+		if r != nil {
+			isGone[r] = true
+		}
 	}
 	out := make([]*Row, 0, len(sorted)+len(added))
 	for _, r := range slices.SortedFunc(slices.Values(added), o.Compare) {
@@ -225,4 +228,24 @@ func ListIDs(rows []*Row) []watchlist.EntryID {
 		ids[i] = r.ID
 	}
 	return ids
+}
+
+// SplitRuns yields runs of rows that have the same kind, making, end and legal basis. An import leaves long ones, so whoever asks only
+// about those fields can ask once for each run.
+func SplitRuns(rows []*Row) iter.Seq[[]*Row] {
+	return func(yield func([]*Row) bool) {
+		for rest := rows; len(rest) > 0; {
+			first, n := rest[0], 1
+			for ; n < len(rest); n++ {
+				r := rest[n]
+				if r.Kind != first.Kind || r.Making != first.Making || r.ExpiresAt != first.ExpiresAt || r.LegalBasis != first.LegalBasis {
+					break
+				}
+			}
+			if !yield(rest[:n]) {
+				return
+			}
+			rest = rest[n:]
+		}
+	}
 }

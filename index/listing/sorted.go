@@ -10,18 +10,25 @@ import (
 // sortedRows is the list in one order, with the changes since it was sorted. A reader sorts them in, so that a write costs little.
 type sortedRows struct {
 	rows, gone, added []*Row
+	// hasErased tells that a reader is on its way, because one of gone was erased.
+	hasErased bool
 }
 
 // noteChange tells the orders that a row has replaced another. Either may be nil.
 func (x *Index) noteChange(old, now *Row) {
 	for order, s := range x.orders {
-		// An order that nobody reads must neither keep an erased name nor grow without end.
-		if now == nil || len(s.added) > len(x.rows) {
+		// An order that nobody reads must neither grow without end nor keep an erased name.
+		if len(s.added) > len(x.rows) {
 			delete(x.orders, order)
 			continue
 		}
 		s.gone = append(s.gone, old)
-		s.added = append(s.added, now)
+		if now != nil {
+			s.added = append(s.added, now)
+		} else if !s.hasErased {
+			s.hasErased = true
+			go x.ListRows(order)
+		}
 	}
 }
 
@@ -30,7 +37,7 @@ func (x *Index) ListRows(order Order) []*Row {
 	x.sorting.Lock()
 	defer x.sorting.Unlock()
 	s, gone, added := x.takeChanges(order)
-	if len(added) > 0 {
+	if len(added)+len(gone) > 0 {
 		s.rows = order.Update(s.rows, gone, added)
 	}
 	return s.rows
@@ -48,7 +55,7 @@ func (x *Index) takeChanges(order Order) (s *sortedRows, gone, added []*Row) {
 	}
 	s = x.orders[order]
 	gone, added = s.gone, s.added
-	s.gone, s.added = nil, nil
+	s.gone, s.added, s.hasErased = nil, nil, false
 	return s, gone, added
 }
 

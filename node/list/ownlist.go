@@ -5,7 +5,6 @@ import (
 	"context"
 	"iter"
 	"slices"
-	"unique"
 
 	"vigie/cluster/registry"
 	"vigie/index/listing"
@@ -24,15 +23,14 @@ type OwnList struct {
 
 // ListOwnRows returns the rows of a service's entries, by id.
 func (s *Imports) ListOwnRows(origin watchlist.Origin) []*listing.Row {
-	isOwn := map[unique.Handle[listing.Kind]]bool{}
-	return slices.DeleteFunc(slices.Clone(s.Listing.ListRows(listing.ByID)), func(r *listing.Row) bool {
-		is, isKnown := isOwn[r.Kind]
-		if !isKnown {
-			is = SameOwner(s.Cluster, r.Kind.Value().Origin, origin)
-			isOwn[r.Kind] = is
+	all := s.Listing.ListRows(listing.ByID)
+	own := make([]*listing.Row, 0, len(all))
+	for run := range listing.SplitRuns(all) {
+		if SameOwner(s.Cluster, run[0].Kind.Value().Origin, origin) {
+			own = append(own, run...)
 		}
-		return !is
-	})
+	}
+	return own
 }
 
 // readPage is how many entries are held in memory at once.
@@ -58,16 +56,10 @@ func (s *Imports) EachEntry(ctx context.Context, rows []*listing.Row) iter.Seq2[
 
 // CountLists counts the entries that have not ended in each office's list, among some rows.
 func (s *Imports) CountLists(rows []*listing.Row) map[string]int {
-	now, byMaking := s.Cluster.Now().UnixMilli(), map[unique.Handle[edition.Making]]int{}
-	for _, r := range rows {
-		if !r.Ended(now) {
-			byMaking[r.Making]++
-		}
-	}
-	sizes := map[string]int{}
-	for making, count := range byMaking {
-		if source := making.Value().Source; source.Format == watchlist.SourceOffice {
-			sizes[source.ID] += count
+	now, sizes := s.Cluster.Now().UnixMilli(), map[string]int{}
+	for run := range listing.SplitRuns(rows) {
+		if source := run[0].Making.Value().Source; source.Format == watchlist.SourceOffice && !run[0].Ended(now) {
+			sizes[source.ID] += len(run)
 		}
 	}
 	return sizes
@@ -79,15 +71,14 @@ func (s *Imports) sift(
 	summarise func(*watchlist.Entry) ([]*edition.Stored, error),
 ) (all []*edition.Stored, _ error) {
 	now := s.Cluster.Now().UnixMilli()
-	for rest := slices.Clone(rows); ; {
+	isTaken := make([]bool, len(rows))
+	for left := len(rows); ; {
 		var taken []*listing.Row
-		rest = slices.DeleteFunc(rest, func(r *listing.Row) bool {
-			isTaken := isNeeded(r) || !r.Ended(now) && sieve.Takes(r.Making.Value(), r.Keys)
-			if isTaken {
-				taken = append(taken, r)
+		for i, r := range rows {
+			if !isTaken[i] && (isNeeded(r) || !r.Ended(now) && sieve.Takes(r.Making, r.Keys)) {
+				taken, isTaken[i] = append(taken, r), true
 			}
-			return isTaken || r.Ended(now)
-		})
+		}
 		known := len(all)
 		for e, err := range s.EachEntry(ctx, taken) {
 			if err != nil {
@@ -99,7 +90,7 @@ func (s *Imports) sift(
 			}
 			all = append(all, stored...)
 		}
-		if len(rest) == 0 || !sieve.Learn(all[known:]) {
+		if left -= len(taken); left == 0 || !sieve.Learn(all[known:]) {
 			slices.SortStableFunc(all, func(a, b *edition.Stored) int { return cmp.Compare(a.ID, b.ID) })
 			return all, nil
 		}

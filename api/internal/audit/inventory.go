@@ -6,7 +6,6 @@ import (
 	"errors"
 	"strings"
 	"time"
-	"unique"
 
 	"vigie/api/client"
 	"vigie/api/gen"
@@ -46,25 +45,24 @@ func (h *Inventory) GetInventory(ctx context.Context, _ gen.GetInventoryRequestO
 func (h *Inventory) countEntries(v access.Visibility, out *client.Inventory) {
 	const year = 365 * 24 * time.Hour
 	own := h.Node.Cluster.Origin()
-	now, bases := h.Access.Now(), map[string]int{}
-	seesCase := map[unique.Handle[listing.Kind]]bool{}
-	for _, r := range h.Node.Listing.ListRows(listing.ByID) {
-		if r.ID.Origin() != own.Country {
+	now, bases := h.Access.Now().UnixMilli(), map[string]int{}
+	for run := range listing.SplitRuns(h.Node.Listing.ListRows(listing.ByID)) {
+		sample := run[0].Kind.Value().MakeSample()
+		if sample.Origin.Country != own.Country {
 			continue
 		}
-		if _, isKnown := seesCase[r.Kind]; !isKnown {
-			seesCase[r.Kind] = v.GroupsOf(r.Kind.Value().MakeSample()).Has(sharing.Case)
-		}
 		basis := ""
-		if seesCase[r.Kind] {
-			basis = strings.TrimSpace(r.LegalBasis)
+		if v.GroupsOf(sample).Has(sharing.Case) {
+			basis = strings.TrimSpace(run[0].LegalBasis)
 		}
-		bases[basis]++
-		age := max(int(now.Sub(time.UnixMilli(r.CreatedAt))/year), 0)
-		for len(out.ByAge) <= age {
-			out.ByAge = append(out.ByAge, 0)
+		bases[basis] += len(run)
+		for _, r := range run {
+			age := max(int((now-r.CreatedAt)/year.Milliseconds()), 0)
+			for len(out.ByAge) <= age {
+				out.ByAge = append(out.ByAge, 0)
+			}
+			out.ByAge[age]++
 		}
-		out.ByAge[age]++
 	}
 	for basis, count := range bases {
 		if count < leastOfBasis {

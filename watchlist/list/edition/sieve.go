@@ -4,6 +4,7 @@ import (
 	"hash/maphash"
 	"math"
 	"strings"
+	"unique"
 
 	"vigie/watchlist"
 	"vigie/watchlist/cell"
@@ -71,6 +72,8 @@ type Sieve struct {
 	keys      []uint64
 	// room has how many more entries are needed of each group of which the file may have a person.
 	room map[group]int
+	// refused is the making of the last entry that was not taken. Its neighbours mostly have the same.
+	refused unique.Handle[Making]
 }
 
 // NewSieve returns a sieve for the arguments of Recognise. For those of ProposeList, name is "" and isExcerpt is true.
@@ -90,12 +93,16 @@ func (s *Sieve) hasKey(key uint32) bool { return s.keys[key%keyBits/64]&(1<<(key
 func (s *Sieve) addKey(key uint32) { s.keys[key%keyBits/64] |= 1 << (key % 64) }
 
 // Takes reports whether an entry that has not ended must be read.
-func (s *Sieve) Takes(m Making, keys []uint32) bool {
+func (s *Sieve) Takes(making unique.Handle[Making], keys []uint32) bool {
 	for _, key := range keys {
 		if s.hasKey(key) {
 			return true
 		}
 	}
+	if making == s.refused {
+		return false
+	}
+	m := making.Value()
 	if m.IsIrregular || (m.Source == s.source && !s.isExcerpt) {
 		return true
 	}
@@ -103,11 +110,13 @@ func (s *Sieve) Takes(m Making, keys []uint32) bool {
 		s.room[g]--
 		return true
 	}
+	s.refused = making
 	return false
 }
 
 // Learn notes what some entries that were read make necessary, and reports whether that is anything new.
 func (s *Sieve) Learn(stored []*Stored) (needsMore bool) {
+	s.refused = unique.Handle[Making]{}
 	for _, e := range stored {
 		g, ok := findGroup(e.Source, e.Batch, s.source)
 		if _, isKnown := s.room[g]; !ok || isKnown {

@@ -6,6 +6,7 @@ import (
 	"reflect"
 	"slices"
 	"testing"
+	"unique"
 
 	"vigie/watchlist"
 	"vigie/watchlist/list/listfile"
@@ -51,7 +52,7 @@ func sift(s *Sieve, entries []*watchlist.Entry) (stored []*Stored) {
 	for needsMore := true; needsMore; needsMore = s.Learn(stored) {
 		stored = nil
 		for _, e := range entries {
-			if isTaken[e] = isTaken[e] || s.Takes(DescribeMaking(e), HashKeys(e)); isTaken[e] {
+			if isTaken[e] = isTaken[e] || s.Takes(unique.Make(DescribeMaking(e)), HashKeys(e)); isTaken[e] {
 				stored = append(stored, Summarise(e, nil)...)
 			}
 		}
