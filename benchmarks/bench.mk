@@ -88,7 +88,7 @@ bench-lists: build $(VIGIE_LAST_RELEASE) ## export and reading of 100,000 rows a
 	VIGIE_BINARY=$(abspath bin/vigie) VIGIE_LAST_RELEASE=$(abspath $(VIGIE_LAST_RELEASE)) \
 	  $(GO) test -v -run '^$$' -bench Restart -benchtime 1x -timeout 90m ./benchmarks/regionalbench
 
-# GOALS is a pattern for the names in benchmarks/width/goals_linux.go, such as GOALS='edition|few-'. ROWS is one for operations and
+# GOALS is a pattern for the names in benchmarks/widthgoals_linux.go, such as GOALS='edition|few-'. ROWS is one for operations and
 # commands, such as ROWS='listEntries|vigie (backup|restore)'. An empty pattern leaves its table out.
 # The two lists and the last release run side by side. AT_ONCE=1 takes longer, and is steadier.
 .PHONY: bench-width

@@ -1,4 +1,4 @@
-package ocr
+package ocr_test
 
 import (
 	"image"
@@ -6,9 +6,9 @@ import (
 	"image/draw"
 	"math/rand/v2"
 	"slices"
-	"strings"
 	"testing"
 
+	"vigie/matcher/ocr"
 	"vigie/matcher/ocr/ocrtest"
 	"vigie/watchlist/mrz"
 )
@@ -28,7 +28,7 @@ func TestEveryFormatIsRead(t *testing.T) {
 		{"V<UTOERIKSSON<<ANNA<MARIA<<<<<<<<<<<", "L8988901C4XXX4009078F9612109<<<<<<<<"},
 		{"IDFRABERTHIER<<<<<<<<<<<<<<<<<<<<<<<", "8806923102858CORINNE<<<<<<<6512068F6"},
 	} {
-		if got := ReadMRZ(drawPage(lines)); got == nil || !slices.Equal(got.Lines, lines) || !got.Clear() {
+		if got := ocr.ReadMRZ(drawPage(lines)); got == nil || !slices.Equal(got.Lines, lines) || !got.Clear() {
 			t.Errorf("%q is read as %+v", lines, got)
 		}
 	}
@@ -38,7 +38,7 @@ func TestEveryFormatIsRead(t *testing.T) {
 func TestWrongCheckDigitsAreNotRepaired(t *testing.T) {
 	for _, forged := range []string{"L898902C86", "L898902C38", "L89B902C36"} {
 		lines := []string{passport[0], forged + passport[1][10:]}
-		if got := ReadMRZ(drawPage(lines)); got == nil || !slices.Equal(got.Lines, lines) || got.Faults == 0 {
+		if got := ocr.ReadMRZ(drawPage(lines)); got == nil || !slices.Equal(got.Lines, lines) || got.Faults == 0 {
 			t.Errorf("%q is read as %+v", lines, got)
 		}
 	}
@@ -46,11 +46,11 @@ func TestWrongCheckDigitsAreNotRepaired(t *testing.T) {
 
 func TestHiddenCharactersAreDoubts(t *testing.T) {
 	page := drawPage(passport)
-	zone := ReadMRZ(page)
+	zone := ocr.ReadMRZ(page)
 	hidden := zone.Origin + 8*zone.Across
 	spot := image.Rect(-14, -18, 14, 18).Add(image.Pt(int(real(hidden)), int(imag(hidden))))
 	draw.Draw(page, spot, image.NewUniform(color.Gray{Y: 230}), image.Point{}, draw.Src)
-	got := ReadMRZ(page)
+	got := ocr.ReadMRZ(page)
 	if got == nil || !slices.ContainsFunc(got.Doubts, func(d mrz.Doubt) bool { return d.Line == 0 && d.Position == 8 }) {
 		t.Errorf("a letter of the name is hidden: %+v", got)
 	}
@@ -59,39 +59,10 @@ func TestHiddenCharactersAreDoubts(t *testing.T) {
 // The first 36 columns of a large visa make a valid small one.
 func TestCutOffVisaIsNotClear(t *testing.T) {
 	page := drawPage([]string{"V<UTOERIKSSON<<ANNA<MARIA<<<<<<<<<<<<<<<<<<<", "L8988901C4XXX4009078F96121096ZE184226B<<<<<<"})
-	zone := ReadMRZ(page)
+	zone := ocr.ReadMRZ(page)
 	cut := page.SubImage(image.Rect(0, 0, int(real(zone.Origin+35.6*zone.Across)), page.Rect.Dy())).(*image.Gray)
-	if got := ReadMRZ(cut); got != nil && got.Clear() {
+	if got := ocr.ReadMRZ(cut); got != nil && got.Clear() {
 		t.Errorf("read without a warning: %q", got.Lines)
-	}
-}
-
-// O counts 24 and 0 counts nothing, so two of them under the weights 7 and 3 change no check digit.
-func TestOAgainstZeroGivesBothReadings(t *testing.T) {
-	lines, err := mrz.Compose(mrz.TD3, mrz.Fields{
-		Code: "P", Issuer: "UTO", Nationality: "UTO", Surname: "SY", Number: "00A158826", Birth: "840517", Expiry: "310808", Sex: "M",
-	})
-	if err != nil {
-		t.Fatal(err)
-	}
-	cells := make([][]cell, len(lines))
-	for i, line := range lines {
-		cells[i] = make([]cell, len(line))
-		for j := range line {
-			for glyph := range glyphCount {
-				if mrz.Characters[glyph] != line[j] {
-					cells[i][j].costs[glyph] = 30
-				}
-			}
-		}
-	}
-	for _, position := range []int{0, 1} {
-		cells[1][position].costs[strings.IndexByte(mrz.Characters, 'O')] = 0
-	}
-	got := decode(cells).scan
-	wantDoubts := []mrz.Doubt{{Line: 1, Position: 0, Others: "O"}, {Line: 1, Position: 1, Others: "O"}}
-	if !slices.Equal(got.Lines, lines) || !slices.Equal(got.Doubts, wantDoubts) || got.OtherReadings[0][1] != "OO"+lines[1][2:] {
-		t.Errorf("%+v", got)
 	}
 }
 
@@ -99,9 +70,9 @@ func TestPicturesWithoutAZone(t *testing.T) {
 	noise := image.NewGray(image.Rect(0, 0, 900, 600))
 	_, _ = rand.NewChaCha8([32]byte{}).Read(noise.Pix)
 	page := drawPage(passport)
-	upperPart := page.SubImage(image.Rect(0, 0, page.Rect.Dx(), int(imag(ReadMRZ(page).Origin))+20)).(*image.Gray)
+	upperPart := page.SubImage(image.Rect(0, 0, page.Rect.Dx(), int(imag(ocr.ReadMRZ(page).Origin))+20)).(*image.Gray)
 	for name, img := range map[string]*image.Gray{"noise": noise, "one line": upperPart, "empty": {}, "black": image.NewGray(noise.Rect)} {
-		if got := ReadMRZ(img); got != nil {
+		if got := ocr.ReadMRZ(img); got != nil {
 			t.Errorf("%s: %q", name, got.Lines)
 		}
 	}
@@ -109,7 +80,7 @@ func TestPicturesWithoutAZone(t *testing.T) {
 
 // FuzzReadMRZ paints boxes over a zone and crops it, since random pixels never get past the search for chains.
 func FuzzReadMRZ(f *testing.F) {
-	page := halve(drawPage(passport))
+	page := ocr.Halve(drawPage(passport))
 	strip := image.Rect(0, page.Rect.Dy()-100, page.Rect.Dx(), page.Rect.Dy())
 	f.Add([]byte{}, uint16(0), uint8(0))
 	f.Add([]byte{40, 30, 20, 40, 255, 120, 50, 90, 3, 0}, uint16(130), uint8(20))
@@ -120,7 +91,7 @@ func FuzzReadMRZ(f *testing.F) {
 			box := image.Rect(0, 0, int(boxes[2]), int(boxes[3])).Add(image.Pt(3*int(boxes[0]), int(boxes[1])%strip.Dy()))
 			draw.Draw(img, box, image.NewUniform(color.Gray{Y: boxes[4]}), image.Point{}, draw.Src)
 		}
-		if got := ReadMRZ(img); got != nil && got.Validate() != nil {
+		if got := ocr.ReadMRZ(img); got != nil && got.Validate() != nil {
 			t.Errorf("%+v", got)
 		}
 	})

@@ -4,7 +4,6 @@ import (
 	"image"
 	"sync"
 
-	"vigie/matcher/ocr/internal/ocrb"
 	"vigie/watchlist/mrz"
 )
 
@@ -85,7 +84,7 @@ var sharpGlyphs = sync.OnceValue(func() *[len(inkThresholds)][glyphCount]patch {
 	const oversampling = 4
 	const width, height = oversampling * cellWidth, oversampling * cellHeight
 	glyphs := new([len(inkThresholds)][glyphCount]patch)
-	for g, cell := range ocrb.Draw(mrz.Characters, width, height) {
+	for g, cell := range DrawCharacters(mrz.Characters, width, height) {
 		soft := blurAxis(blurAxis(coverage(cell), oversampling*0.6, 1, width), oversampling*0.6, width, height)
 		for weight, threshold := range inkThresholds {
 			for i, v := range soft {

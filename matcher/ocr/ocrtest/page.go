@@ -9,7 +9,7 @@ import (
 
 	"golang.org/x/image/draw"
 
-	"vigie/matcher/ocr/internal/ocrb"
+	"vigie/matcher/ocr"
 	"vigie/watchlist/mrz"
 )
 
@@ -89,7 +89,7 @@ type printStyle struct {
 }
 
 func (s printStyle) print(page *image.Gray, text string, at image.Point, pitch int) {
-	for i, cell := range ocrb.Draw(text, pitch, 3*pitch/2) {
+	for i, cell := range ocr.DrawCharacters(text, pitch, 3*pitch/2) {
 		stretched := image.NewAlpha(image.Rect(0, 0, pitch, int(s.height*float64(cell.Rect.Dy()))))
 		draw.BiLinear.Scale(stretched, stretched.Rect, cell, cell.Rect, draw.Src, nil)
 		for j, v := range stretched.Pix {

@@ -2,7 +2,7 @@
 import { readFile } from 'node:fs/promises'
 import { resolve } from 'node:path'
 
-const glyphs = await readFile(resolve(import.meta.dirname, '../../../../matcher/ocr/internal/ocrb/glyphs.png'), 'base64')
+const glyphs = await readFile(resolve(import.meta.dirname, '../../../../matcher/ocr/glyphs.png'), 'base64')
 
 /** Draws a data page, which stays in the browser as `dataPage`, and gives it as a JPEG. `overprint` adds a character in the first line. */
 export async function drawPage(page, lines, { portrait, overprint } = {}) {

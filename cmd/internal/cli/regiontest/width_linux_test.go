@@ -11,7 +11,6 @@ import (
 	"time"
 
 	"vigie/benchmarks"
-	"vigie/benchmarks/width"
 	"vigie/matcher/eval"
 )
 
@@ -27,14 +26,14 @@ func TestWidth(t *testing.T) {
 	if *widthSizes == "" {
 		t.Skip("runs with make bench-width")
 	}
-	report := width.Report{Machine: eval.ThisMachine(time.Now())}
+	report := benchmarks.Report{Machine: eval.ThisMachine(time.Now())}
 	_, err := fmt.Sscan(*widthSizes, &report.Short.Entries, &report.Long.Entries)
 	must(t, err)
 	report.Release.Entries = report.Long.Entries
-	goals := slices.DeleteFunc(slices.Clone(width.Goals), func(g width.Goal) bool { return !isChosen(*widthGoals, g.Name) })
-	ofGrowth := slices.DeleteFunc(slices.Clone(goals), func(g width.Goal) bool { return !g.IsOfGrowth })
-	ofRelease := slices.DeleteFunc(slices.Clone(goals), func(g width.Goal) bool { return g.IsOfGrowth })
-	if len(goals) == len(width.Goals) {
+	goals := slices.DeleteFunc(slices.Clone(benchmarks.Goals), func(g benchmarks.Goal) bool { return !isChosen(*widthGoals, g.Name) })
+	ofGrowth := slices.DeleteFunc(slices.Clone(goals), func(g benchmarks.Goal) bool { return !g.IsOfGrowth })
+	ofRelease := slices.DeleteFunc(slices.Clone(goals), func(g benchmarks.Goal) bool { return g.IsOfGrowth })
+	if len(goals) == len(benchmarks.Goals) {
 		ofGrowth = goals // The manual's table shows every cost on the short list.
 	}
 
@@ -54,7 +53,7 @@ func TestWidth(t *testing.T) {
 		fmt.Fprint(os.Stdout, "\n", report.FormatGoals())
 	}
 	must(t, benchmarks.WriteJSON("../../../../benchmarks/out", "width", report))
-	if len(goals) == len(width.Goals) && report.Long.Entries >= 100_000 && len(report.Long.Goals) == len(goals) {
+	if len(goals) == len(benchmarks.Goals) && report.Long.Entries >= 100_000 && len(report.Long.Goals) == len(goals) {
 		section := report.Machine.Heading("Results", "make bench-width") + report.FormatGoals()
 		must(t, benchmarks.WriteSection("../../../../docs/benchmarks", "width", section))
 	}
@@ -65,17 +64,17 @@ func isChosen(pattern, name string) bool {
 }
 
 // measureCountry starts a country of a program, and measures the goals there, and then the rows.
-func measureCountry(t *testing.T, binary string, goals []width.Goal, hasRows bool, into *width.Results) {
+func measureCountry(t *testing.T, binary string, goals []benchmarks.Goal, hasRows bool, into *benchmarks.Results) {
 	t.Parallel()
-	into.Goals, into.Rows = map[string]width.Result{}, map[string]width.Result{}
+	into.Goals, into.Rows = map[string]benchmarks.Result{}, map[string]benchmarks.Result{}
 	if len(goals) == 0 && !hasRows {
 		return
 	}
-	country, err := width.Start(t.Context(), binary, into.Entries)
+	country, err := benchmarks.StartCountry(t.Context(), binary, into.Entries)
 	defer func() { must(t, country.Close()) }()
 	must(t, err)
 	for _, goal := range goals {
-		into.Goals[goal.Name] = announce(t, goal.Name, width.NewResult(goal.Measure(country, t.Context())))
+		into.Goals[goal.Name] = announce(t, goal.Name, benchmarks.NewResult(goal.Measure(country, t.Context())))
 	}
 	if hasRows {
 		measureRows(t, country, into.Rows)
@@ -83,7 +82,7 @@ func measureCountry(t *testing.T, binary string, goals []width.Goal, hasRows boo
 }
 
 // announce prints a result at once, since the tables come only after minutes.
-func announce(t *testing.T, row string, result width.Result) width.Result {
+func announce(t *testing.T, row string, result benchmarks.Result) benchmarks.Result {
 	fmt.Fprintf(os.Stderr, "%s %s: %s: %.3f s %s\n", time.Now().Format(time.TimeOnly), path.Base(t.Name()), row, result.Seconds(), result.Note)
 	// The last release may refuse what this program must not, such as a first search by text.
 	if result.HasFailed() && path.Base(t.Name()) != "release" {

@@ -16,7 +16,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"vigie/api/apitest"
-	"vigie/benchmarks/width"
+	"vigie/benchmarks"
 	"vigie/cluster/clustertest"
 	"vigie/cmd/internal/cli"
 	"vigie/cmd/internal/cli/clitest"
@@ -69,14 +69,14 @@ func parseLine(text string) (line scriptLine) {
 // timedRegion is a region of real processes around a country of the benchmark.
 type timedRegion struct {
 	*region
-	country *width.Country
-	rows    map[string]width.Result
+	country *benchmarks.Country
+	rows    map[string]benchmarks.Result
 	// proven is when each person last gave his password.
 	proven map[*caller]time.Time
 }
 
 // measureRows adds a partner with a link and 100 stops to a country, and times the chosen operations and commands at its home.
-func measureRows(t *testing.T, country *width.Country, rows map[string]width.Result) {
+func measureRows(t *testing.T, country *benchmarks.Country, rows map[string]benchmarks.Result) {
 	mali, err := country.StartNode(t.Context(), "partner", clustertest.Options{Country: "MLI", Partners: true})
 	must(t, err)
 	must(t, country.Pair(t.Context(), mali))
@@ -99,7 +99,7 @@ func measureRows(t *testing.T, country *width.Country, rows map[string]width.Res
 	for reason, commands := range notRun {
 		for _, name := range commands {
 			if isChosen(*widthRows, "vigie "+name) {
-				rows["vigie "+name] = width.Result{Note: "not run: " + reason}
+				rows["vigie "+name] = benchmarks.Result{Note: "not run: " + reason}
 			}
 		}
 	}
@@ -147,7 +147,7 @@ func (r *timedRegion) prove(who *caller) {
 }
 
 func (r *timedRegion) measure(name string, step func() error) {
-	r.rows[name] = announce(r.t, name, width.NewResult(r.country.Measure(r.t.Context(), step)))
+	r.rows[name] = announce(r.t, name, benchmarks.NewResult(r.country.Measure(r.t.Context(), step)))
 }
 
 // measureOperation sends an operation's sample, as an administrator if he may.
@@ -157,7 +157,7 @@ func (r *timedRegion) measureOperation(op operation) {
 	}
 	from := samples[op.id]
 	if from.refusal != "" {
-		r.rows[op.id] = width.Result{Note: "not run: these nodes answer " + from.refusal}
+		r.rows[op.id] = benchmarks.Result{Note: "not run: these nodes answer " + from.refusal}
 		return
 	}
 	who := r.home.nobody

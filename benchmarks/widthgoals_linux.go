@@ -1,4 +1,4 @@
-package width
+package benchmarks
 
 import (
 	"context"
@@ -8,7 +8,6 @@ import (
 	"slices"
 	"time"
 
-	"vigie/benchmarks"
 	"vigie/matcher/eval"
 )
 
@@ -184,7 +183,7 @@ func (c *Country) carryUnchanged(ctx context.Context) (Cost, error) {
 func (c *Country) searchByText(ctx context.Context) (Cost, error) {
 	return c.Measure(ctx, func() error {
 		search := object{"text": "pirogue Kayar", "purpose": "investigation", "reason": "a review"}
-		return errors.Join(c.call(ctx, "POST", "entries/search", search, nil), benchmarks.AwaitTextIndex(ctx, c.Home))
+		return errors.Join(c.call(ctx, "POST", "entries/search", search, nil), AwaitTextIndex(ctx, c.Home))
 	})
 }
 

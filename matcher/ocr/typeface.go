@@ -1,4 +1,4 @@
-package ocrb
+package ocr
 
 import (
 	"bytes"
@@ -14,11 +14,15 @@ import (
 	"vigie/watchlist/mrz"
 )
 
+// glyphs.py renders this picture of OCR-B from Debian's fonts-ocr-b 0.3, because x/image cannot read that font's 8 and <. The shapes
+// are by Norbert Schwarz, who permits use, change and distribution without limitation. Matthew Skala made the font of them and put his
+// work in the public domain.
+//
 //go:embed glyphs.png
 var sheetFile []byte
 
-// sheet shows mrz.Characters side by side, white on black.
-var sheet = sync.OnceValue(func() *image.Gray {
+// glyphSheet shows mrz.Characters side by side, white on black.
+var glyphSheet = sync.OnceValue(func() *image.Gray {
 	img, err := png.Decode(bytes.NewReader(sheetFile))
 	if err != nil {
 		panic(fmt.Errorf("decode the embedded OCR-B glyphs: %w", err))
@@ -26,10 +30,10 @@ var sheet = sync.OnceValue(func() *image.Gray {
 	return img.(*image.Gray)
 })
 
-// Draw returns the ink of each character of a text, in cells of pitch by height pixels. A digit lies
+// DrawCharacters returns the ink of each character of a text, in cells of pitch by height pixels. A digit lies
 // in the middle of its cell. The text consists of mrz.Characters, and height is at most 1.5 pitches.
-func Draw(text string, pitch, height int) []*image.Alpha {
-	glyphs := sheet()
+func DrawCharacters(text string, pitch, height int) []*image.Alpha {
+	glyphs := glyphSheet()
 	sheetPitch := glyphs.Rect.Dx() / len(mrz.Characters)
 	margin := (glyphs.Rect.Dy() - height*sheetPitch/pitch) / 2
 	cells := make([]*image.Alpha, len(text))

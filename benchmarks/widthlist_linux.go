@@ -1,4 +1,4 @@
-package width
+package benchmarks
 
 import (
 	"fmt"

@@ -1,4 +1,4 @@
-package width
+package benchmarks
 
 import (
 	"context"
@@ -10,7 +10,6 @@ import (
 	"strings"
 	"time"
 
-	"vigie/benchmarks"
 	"vigie/cluster/clustertest"
 	"vigie/matcher/eval"
 )
@@ -44,8 +43,8 @@ type Country struct {
 	firstImport, firstList Cost
 }
 
-// Start runs a home and its courier partner, and imports a list of at least 100 entries. Call Close, also after an error.
-func Start(ctx context.Context, binary string, entries int) (c *Country, err error) {
+// StartCountry runs a home and its courier partner, and imports a list of at least 100 entries. Call Close, also after an error.
+func StartCountry(ctx context.Context, binary string, entries int) (c *Country, err error) {
 	c = &Country{binary: binary, Calm: 400 * time.Millisecond}
 	c.listed, c.newcomers = drawPersons(listSeed, entries), drawPersons(newcomerSeed, 500)
 	if c.Dir, err = os.MkdirTemp("", "vigie-width-"); err != nil {
@@ -151,7 +150,7 @@ type object = map[string]any
 
 // call sends a request below /v1 to the home.
 func (c *Country) call(ctx context.Context, method, path string, in, out any) error {
-	return benchmarks.Call(ctx, c.Home, 0, method, "/v1/"+path, in, out)
+	return Call(ctx, c.Home, 0, method, "/v1/"+path, in, out)
 }
 
 // expect runs a command at a node, and fails unless the output holds a text.
@@ -184,7 +183,7 @@ func (c *Country) takeNewcomers(count int) (taken []person) {
 // addEntry lists a newcomer, and returns the id.
 func (c *Country) addEntry(ctx context.Context) (string, error) {
 	var entry struct{ ID string }
-	err := c.call(ctx, "POST", "entries", benchmarks.MakeEntry(c.takeNewcomers(1)[0].name, nil, ""), &entry)
+	err := c.call(ctx, "POST", "entries", MakeEntry(c.takeNewcomers(1)[0].name, nil, ""), &entry)
 	return entry.ID, err
 }
 
