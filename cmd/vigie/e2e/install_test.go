@@ -42,7 +42,7 @@ func checkManual(t *testing.T, prefix string) {
 			if _, err := fs.Stat(doc, filepath.Join(filepath.Dir(page), m[1])); err != nil {
 				t.Errorf("%s links to %s, which is not installed", page, m[1])
 			}
-			if filepath.Ext(m[1]) == ".jpg" {
+			if filepath.Ext(m[1]) == ".webp" {
 				pictures++
 			}
 		}

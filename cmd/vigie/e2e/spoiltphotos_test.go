@@ -23,7 +23,7 @@ type captureDesk struct {
 
 func openCaptureDesk(t *testing.T, binary string) *captureDesk {
 	dir, _ := linkPackagedModels(t)
-	if testkit.FindData("captures") == "" {
+	if _, err := os.Stat(testkit.FindData("captures")); err != nil {
 		loudSkip(t, "VIGIE_TESTDATA has no captures")
 	}
 	for _, model := range []string{"reid-0095", "yunet"} {
