@@ -67,7 +67,7 @@ func isWorse(a, b watchlist.AlertCondition) bool {
 
 func (f *forecaster) forecast(e *watchlist.Entry) (out watchlist.AlertForecast) {
 	if e.IsOwnerUnknown() {
-		return out // There is no person to find.
+		return watchlist.AlertForecast{IsFixed: true} // There is no person to find.
 	}
 	local := f.budgets(probeShape{document: true})
 	if local.floor > f.m.target() {
@@ -75,7 +75,7 @@ func (f *forecaster) forecast(e *watchlist.Entry) (out watchlist.AlertForecast) 
 	}
 	out.ByFace = f.m.forecastFaces(e)
 	if hasNameAndDate(e) {
-		out.When = watchlist.AlertsAlways
+		out.When, out.IsFixed = watchlist.AlertsAlways, true
 		return out
 	}
 	t := f.newTrial(e)

@@ -38,6 +38,8 @@ const (
 type AlertForecast struct {
 	When   AlertCondition
 	ByFace FaceCondition
+	// IsFixed tells that When and Displaced follow from the entry alone, whatever the rest of the list and the rules are.
+	IsFixed bool
 	// Displaced tells that an entry of the country's own would alert under a better condition if
 	// partners' entries and public lists took none of the budgets.
 	Displaced bool

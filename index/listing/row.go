@@ -55,7 +55,7 @@ type Row struct {
 // Forecast is what a count has found out about an entry. It is zero until then.
 type Forecast struct {
 	When                             watchlist.AlertCondition
-	IsKnown, IsDisplaced, IsDiscreet bool
+	IsFixed, IsDisplaced, IsDiscreet bool
 }
 
 // foldKeys waits for the first sorting, which most nodes never see.

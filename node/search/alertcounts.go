@@ -128,11 +128,11 @@ func (a *AlertCounter) count(ctx context.Context, unchangedSince int64) (AlertCe
 
 func (a *AlertCounter) tally(ctx context.Context, unchangedSince int64) (AlertCensus, error) {
 	census := AlertCensus{At: a.now(), Groups: map[AlertGroup]AlertTally{}}
-	active, err := a.forecaster.updateForecasts(ctx, census.At, snapshot.NewPacer(&a.waiting).Step)
+	active, floor, err := a.forecaster.updateForecasts(ctx, census.At, snapshot.NewPacer(&a.waiting).Step)
 	if err != nil {
 		return AlertCensus{}, fmt.Errorf("count the entries: %w", err)
 	}
-	census.FloorOverBudget = a.forecaster.floorOverBudget
+	census.FloorOverBudget = floor
 	// Neighbours are mostly of one group, so its tally is looked up only when that changes.
 	var group AlertGroup
 	var tally AlertTally

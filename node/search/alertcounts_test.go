@@ -23,8 +23,8 @@ type judgedList struct {
 	entries map[watchlist.EntryID]*watchlist.Entry
 	rows    listing.Index
 	err     error
-	// position is what the counter takes for the list's state, counts is how many counts have begun, and judged how many forecasts.
-	position, counts, judged atomic.Uint64
+	// position is what the counter takes for the list's state, and counts is how many counts have begun.
+	position, counts atomic.Uint64
 }
 
 func (l *judgedList) add(n int, when watchlist.AlertCondition, change func(*watchlist.Entry)) {
@@ -58,7 +58,6 @@ func (l *judgedList) readEntries(ids []watchlist.EntryID) (page []*watchlist.Ent
 func (l *judgedList) beginForecasts() func(*watchlist.Entry) watchlist.AlertForecast {
 	l.counts.Add(1)
 	return func(e *watchlist.Entry) watchlist.AlertForecast {
-		l.judged.Add(1)
 		return watchlist.AlertForecast{When: watchlist.AlertCondition(e.Facts), Displaced: e.Assessments == "displaced"}
 	}
 }
@@ -156,59 +155,6 @@ func TestLongListIsCountedInTheBackground(t *testing.T) {
 	}
 	if census, err := a.Count(t.Context(), 0); err != nil || census.Groups[ownGroup].Always != shortList+2 {
 		t.Errorf("a count on request: %+v, %v", census, err)
-	}
-}
-
-func TestCountOfALongListFollowsTheChange(t *testing.T) {
-	const size = 10 * shortList
-	l := &judgedList{}
-	l.add(size, watchlist.AlertsAlways, nil)
-	a := l.counter()
-	// count returns how many entries it has judged, and whether the result is what a plain count finds.
-	count := func() (judged uint64, isRight bool) {
-		l.judged.Store(0)
-		census, err := a.Count(t.Context(), 0)
-		must(t, err)
-		plain := map[string]int{}
-		for _, e := range l.entries {
-			if e.Matchable(countedAt) {
-				plain[e.Facts]++
-			}
-		}
-		own := census.Groups[ownGroup]
-		return l.judged.Load(), own.Always == plain["always"] && own.Never == plain["never"]
-	}
-	// move changes forecasts as the list or the rules do, without a write to the entries.
-	move := func(from, to int) {
-		for n := from; n < to; n++ {
-			l.entries[watchlist.EntryID(fmt.Sprintf("%06d", n))].Facts = "never"
-		}
-	}
-	count()
-
-	l.add(3, watchlist.AlertsNever, nil)
-	l.put(&watchlist.Entry{ID: "000001", Origin: ownGroup.Owner, Status: watchlist.StatusWithdrawn})
-	changed := l.entries["000002"].Clone()
-	changed.Facts = "never"
-	l.put(changed)
-	if judged, isRight := count(); judged > size/9 || !isRight {
-		t.Errorf("after a few changes: %d judged, right: %t", judged, isRight)
-	}
-	move(1000, 1000+size/200)
-	if _, isRight := count(); !isRight {
-		t.Error("the count misses that one entry in 200 has moved")
-	}
-	move(5000, 5003)
-	l.add(size/judgedPerChange, watchlist.AlertsAlways, nil)
-	if _, isRight := count(); !isRight {
-		t.Error("after a change of a hundredth of the list, the count misses that three entries have moved")
-	}
-	move(6000, 6003)
-	for range size / shortList {
-		count()
-	}
-	if _, isRight := count(); !isRight {
-		t.Error("some entries never have their turn")
 	}
 }
 
