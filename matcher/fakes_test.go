@@ -102,7 +102,7 @@ func (w *world) config() Config {
 
 func (w *world) comparators() comparators {
 	return comparators{
-		names: func(*names.Table, []watchlist.Name) compareWithEntry {
+		names: func(names.Tokenizer, []watchlist.Name) compareWithEntry {
 			return w.compareNames
 		},
 		birth: func(_ watchlist.Birth, entry []watchlist.Birth) (watchlist.Evidence, bool) {

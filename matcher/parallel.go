@@ -68,7 +68,7 @@ func (q *query) weighAll(ctx context.Context, suspects []*suspect) ([]*scored, e
 
 // makeCaches gives the query empty caches of names, counts and lines of evidence.
 func (q *query) makeCaches() {
-	q.names = q.m.compare.names(q.table, q.probe.Names)
+	q.names = q.m.compare.names(q.m.shareTokens(q.table), q.probe.Names)
 	q.parsed = nil
 	q.counts = newListCounts(q.m.c.Biographics)
 	q.shared = newSharedLines()
@@ -77,7 +77,7 @@ func (q *query) makeCaches() {
 // parseNames returns the probe's names for the comparisons that few entries need.
 func (q *query) parseNames() score.Names {
 	if q.parsed == nil {
-		q.parsed = new(score.NewNamesBy(q.table, q.probe.Names).WithCache())
+		q.parsed = new(score.NewNamesBy(q.m.shareTokens(q.table), q.probe.Names).WithCache())
 	}
 	return *q.parsed
 }

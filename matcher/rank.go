@@ -179,6 +179,9 @@ func (q *query) gather(ctx context.Context) ([]*suspect, error) {
 	for _, n := range q.found.names {
 		ids = append(ids, n.Entry)
 	}
+	for _, d := range q.found.documents {
+		ids = append(ids, d.Entry)
+	}
 	slices.Sort(ids)
 	ids = slices.Compact(ids)
 	q.preload(ids)

@@ -33,8 +33,8 @@ func TestNamesAreScoredByTheTableThatFoundThem(t *testing.T) {
 	}
 	m.compare = w.comparators()
 	var scored *names.Table
-	m.compare.names = func(by *names.Table, _ []watchlist.Name) compareWithEntry {
-		scored = by
+	m.compare.names = func(by names.Tokenizer, _ []watchlist.Name) compareWithEntry {
+		scored = by.(*names.Table)
 		return w.compareNames
 	}
 	lead, err := m.Match(t.Context(), withName(probe()))

@@ -94,7 +94,7 @@ func TestCountsFollowTheList(t *testing.T) {
 		}
 	}
 	l := x.list
-	kept := len(l.spellings) + len(l.words) + len(l.byText) + len(l.postings) + len(l.nationalWords)
+	kept := len(l.spellings) + len(l.words) + len(l.slips) + len(l.postings) + len(l.nationalWords)
 	if kept != 0 || x.Nationals("GIN") != (watchlist.Proportion{}) {
 		t.Errorf("an empty list still holds %d spellings, %d words, %d postings", len(l.spellings), len(l.words), len(l.postings))
 	}

@@ -2,6 +2,7 @@ package biographic
 
 import (
 	"hash/crc32"
+	"math"
 	"slices"
 
 	"vigie/watchlist"
@@ -21,7 +22,10 @@ type list struct {
 	groups  map[groupKey]*group
 	entries int
 	vocabulary
-	postings map[posting][]*record
+	// numbered has each record at its number, and nil at the numbers in unused.
+	numbered []*record
+	unused   []uint32
+	postings map[posting][]posted
 	areas    [watchlist.AreaCount]areaCounts
 	// years counts the entries of each area by their year of birth.
 	years map[areaYear]int
@@ -56,6 +60,7 @@ type group struct {
 // record is what the index keeps of an entry.
 type record struct {
 	id, person watchlist.EntryID
+	number     uint32
 	// names has the spellings of each distinct name, the surname last.
 	names       [][]*spelling
 	births      []watchlist.Birth
@@ -73,6 +78,21 @@ type posting struct {
 	year int
 }
 
+// posted stands for a record in the postings. It tells a search whether the record is worth reading, and holds no pointer for the
+// garbage collector to follow.
+type posted struct {
+	number uint32
+	// day is the code of the record's only date of birth, or severalDays.
+	day uint16
+}
+
+const severalDays = math.MaxUint16
+
+// encodeDay gives the same code to dates of the same day and month, also if these have changed places.
+func encodeDay(d watchlist.PartialDate) uint16 {
+	return uint16(min(d.Month, d.Day)<<5 | max(d.Month, d.Day))
+}
+
 // nationalWord is the key of the entries that hold a word and have a nationality.
 type nationalWord struct {
 	word        *word
@@ -83,7 +103,7 @@ func newList() *list {
 	return &list{
 		groups:        map[groupKey]*group{},
 		vocabulary:    newVocabulary(),
-		postings:      map[posting][]*record{},
+		postings:      map[posting][]posted{},
 		years:         map[areaYear]int{},
 		nationals:     map[watchlist.Country]int{},
 		nationalWords: map[nationalWord]int{},
@@ -105,6 +125,12 @@ func (l *list) store(r *record) {
 	}
 	g.records[bucket][r.id] = r
 	g.entries++
+	if last := len(l.unused) - 1; last >= 0 {
+		r.number, l.unused = l.unused[last], l.unused[:last]
+		l.numbered[r.number] = r
+	} else {
+		r.number, l.numbered = uint32(len(l.numbered)), append(l.numbered, r)
+	}
 	if r.person != r.id {
 		l.linked[r.person] = append(l.linked[r.person], r)
 	}
@@ -130,6 +156,7 @@ func (l *list) take(id watchlist.EntryID) *record {
 	g := l.groups[groupKey{id.Origin(), r.public}]
 	delete(g.records[bucketOf(id)], id)
 	g.entries--
+	l.numbered[r.number], l.unused = nil, append(l.unused, r.number)
 	l.linked[r.person] = slices.DeleteFunc(l.linked[r.person], func(o *record) bool { return o == r })
 	if len(l.linked[r.person]) == 0 {
 		delete(l.linked, r.person)
@@ -180,8 +207,12 @@ func (l *list) add(e *watchlist.Entry) {
 	r := newRecord(e, l.intern)
 	l.store(r)
 	l.count(r, 1)
+	day := uint16(severalDays)
+	if len(r.births) == 1 {
+		day = encodeDay(r.births[0].From)
+	}
 	for _, p := range r.postings() {
-		l.postings[p] = append(l.postings[p], r)
+		l.postings[p] = append(l.postings[p], posted{r.number, day})
 	}
 }
 
@@ -192,7 +223,7 @@ func (l *list) remove(id watchlist.EntryID) {
 		return
 	}
 	for _, p := range r.postings() {
-		l.postings[p] = slices.DeleteFunc(l.postings[p], func(o *record) bool { return o == r })
+		l.postings[p] = slices.DeleteFunc(l.postings[p], func(o posted) bool { return o.number == r.number })
 		if len(l.postings[p]) == 0 {
 			delete(l.postings, p)
 		}

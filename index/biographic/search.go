@@ -31,15 +31,23 @@ func (x *Index) BornAlike(probe []watchlist.Name, birth watchlist.Birth) []watch
 	}
 	words := distinctWords(spelt)
 	var found []watchlist.EntryID
+	day, numbers := encodeDay(birth.From), make([]uint32, 0, 1024)
 	for _, year := range birthYears(birth) {
-		shared := map[*record]int{}
+		numbers = numbers[:0]
 		for i, w := range words {
 			isRare := i < asTyped && w.holders <= mostHoldersOfRare
-			for _, r := range x.list.postings[posting{w, year}] {
-				shared[r]++
-				if isRare || shared[r] == 2 || r.bornOn(birth) {
-					found = append(found, r.id)
+			for _, p := range x.list.postings[posting{w, year}] {
+				numbers = append(numbers, p.number)
+				if isRare || (p.day == day || p.day == severalDays) && x.list.numbered[p.number].bornOn(birth) {
+					found = append(found, x.list.numbered[p.number].id)
 				}
+			}
+		}
+		// A record that holds two of the words is there twice.
+		slices.Sort(numbers)
+		for i := 1; i < len(numbers); i++ {
+			if numbers[i] == numbers[i-1] {
+				found = append(found, x.list.numbered[numbers[i]].id)
 			}
 		}
 	}

@@ -12,8 +12,7 @@ import (
 type vocabulary struct {
 	spellings map[names.Raw]*spelling
 	words     map[string]*word
-	// byText has the spellings by their letters without accents.
-	byText map[string][]*spelling
+	slips     slipIndex
 }
 
 // word stands for all spellings of one spelling family or, outside the families, of one sound.
@@ -38,7 +37,7 @@ type spelling struct {
 }
 
 func newVocabulary() vocabulary {
-	return vocabulary{spellings: map[names.Raw]*spelling{}, words: map[string]*word{}, byText: map[string][]*spelling{}}
+	return vocabulary{spellings: map[names.Raw]*spelling{}, words: map[string]*word{}, slips: slipIndex{}}
 }
 
 // lookUp gives the spelling of a word without changing the vocabulary. It returns nil for a
@@ -76,7 +75,7 @@ func (v vocabulary) intern(raw names.Raw) *spelling {
 	if s.uses++; s.uses == 1 {
 		v.spellings[raw], v.words[s.word.key] = s, s.word
 		s.word.spellings++
-		v.byText[raw.Text] = append(v.byText[raw.Text], s)
+		v.slips.add(s)
 	}
 	return s
 }
@@ -86,26 +85,20 @@ func (v vocabulary) release(s *spelling) {
 		return
 	}
 	delete(v.spellings, s.raw)
-	text := s.raw.Text
-	v.byText[text] = slices.DeleteFunc(v.byText[text], func(o *spelling) bool { return o == s })
-	if len(v.byText[text]) == 0 {
-		delete(v.byText, text)
-	}
+	v.slips.remove(s)
 	if s.word.spellings--; s.word.spellings == 0 {
 		delete(v.words, s.word.key)
 	}
 }
 
 // findSlips returns the listed spellings that are one slip from a word. Two spellings that the table knows are left to it.
-func (v vocabulary) findSlips(raw names.Raw) (found []*spelling) {
-	typed := v.lookUp(raw)
-	isKnown := typed != nil && typed.inTable
-	for text := range names.ListSlips(raw.Text) {
-		for _, s := range v.byText[string(text)] {
-			if !isKnown || !s.inTable {
-				found = append(found, s)
-			}
-		}
+func (v vocabulary) findSlips(raw names.Raw) []*spelling {
+	found := v.slips.find(raw.Text)
+	if len(found) == 0 {
+		return nil
+	}
+	if typed := v.lookUp(raw); typed != nil && typed.inTable {
+		return slices.DeleteFunc(found, func(s *spelling) bool { return s.inTable })
 	}
 	return found
 }

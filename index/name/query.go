@@ -31,8 +31,16 @@ func (s *state) findWord(raw names.Raw) (w uint32, ok bool) {
 	return 0, false
 }
 
-// findToken gives the keys of a word, from the dictionary if that has them.
-func (s *state) findToken(raw names.Raw) *names.Token {
+// ShareTokens returns what gives the same tokens as a table. It takes those of listed words from the index, which is quicker.
+func (x *Index) ShareTokens(table *names.Table) names.Tokenizer {
+	if st := x.state.Load(); st.table == table {
+		return st
+	}
+	return table
+}
+
+// NewToken gives the keys of a word, from the dictionary if that has them.
+func (s *state) NewToken(raw names.Raw) *names.Token {
 	if w, ok := s.findWord(raw); ok {
 		return s.lexicon[w].Token
 	}

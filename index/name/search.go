@@ -82,7 +82,7 @@ func (x *Index) find(ctx context.Context, list []watchlist.Name, k int, least fl
 		for _, raws := range queryReadings(n, st.holds) {
 			tokens := make([]*names.Token, len(raws))
 			for k, r := range raws {
-				tokens[k] = st.findToken(r)
+				tokens[k] = st.NewToken(r)
 			}
 			s.begin(i, tokens)
 			if err := s.run(ctx); err != nil {
@@ -259,32 +259,42 @@ func (s *searcher) run(ctx context.Context) error {
 	s.collect()
 	// A name that meets none of these doesn't meet enough.
 	s.openers = anyMask(s.rarest(func(set uint16) bool { return !s.enough(s.need &^ set) }))
-	s.mark()
-	if err := s.score(ctx, func(m mask) bool { return m&single != 0 || s.enough(m.keys()) }); err != nil {
+	meetsEnough := func(m mask) bool { return m&single != 0 || s.enough(m.near()) }
+	if s.everybody {
+		// No stage is left out, so one pass admits the names of all three.
+		s.collectNear()
+		meetsFew := s.addLastOpeners()
+		return s.score(ctx, func(m mask) bool { return meetsFew(m) || meetsEnough(m) })
+	}
+	if err := s.score(ctx, meetsEnough); err != nil {
 		return err
 	}
 	s.collectNear()
-	s.mark()
-	err := s.score(ctx, func(m mask) bool { return m&single != 0 || s.enough(m.near()) })
-	if err != nil || s.top >= stopScore && !s.everybody {
+	if err := s.score(ctx, meetsEnough); err != nil || s.top >= stopScore {
 		return err
 	}
-	// A name that holds two words of the query holds one of all but the commonest.
+	s.openers = 0
+	return s.score(ctx, s.addLastOpeners())
+}
+
+// addLastOpeners adds the openers of the last stage, and returns what that stage admits.
+func (s *searcher) addLastOpeners() (admit func(m mask) bool) {
 	rare, full := s.uncommon(), bitCount(s.need)
-	s.openers = rare
+	s.openers |= rare
 	if full >= 4 {
+		// A name that holds two words of the query holds one of all but the commonest.
 		s.openers |= mask(s.rarest(func(set uint16) bool { return bitCount(set) == full-1 }))
 	}
-	s.mark()
-	return s.score(ctx, func(m mask) bool { return m&rare != 0 || full >= 4 && bitCount(m.keys()) >= 2 })
+	return func(m mask) bool { return m&rare != 0 || full >= 4 && bitCount(m.keys()) >= 2 }
 }
 
 // anyMask is the mask of query words met in any way.
 func anyMask(words uint16) mask { return mask(words) | mask(words)<<nearShift }
 
-// score scores the forms that admit lets in and that may be among the best: tuple
+// score marks the forms, and scores those that admit lets in and that may be among the best: tuple
 // by tuple, beginning with the highest bound, until none is worth it any more.
 func (s *searcher) score(ctx context.Context, admit func(m mask) bool) error {
+	s.mark()
 	if err := s.wait(ctx, admit); err != nil {
 		return err
 	}

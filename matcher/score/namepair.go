@@ -21,7 +21,7 @@ func CompareNames(probe, entry []watchlist.Name, explain bool) (watchlist.Eviden
 // immutable and safe for concurrent use, unless it comes from WithCache.
 type Names struct {
 	cal      *Calibration
-	table    *names.Table
+	table    names.Tokenizer
 	readings []nameReading
 	// listed is set in the copy that one comparison with a listed entry works on.
 	listed NationalCounter
@@ -42,7 +42,7 @@ type nameReading struct {
 func NewNames(probe []watchlist.Name) Names { return Shipped().NewNames(probe) }
 
 // NewNamesBy is NewNames with another table of spelling families than the release's.
-func NewNamesBy(table *names.Table, probe []watchlist.Name) Names {
+func NewNamesBy(table names.Tokenizer, probe []watchlist.Name) Names {
 	return Shipped().newNames(table, probe)
 }
 
@@ -51,7 +51,7 @@ func (c *Calibration) NewNames(probe []watchlist.Name) Names {
 	return c.newNames(names.Shipped(), probe)
 }
 
-func (c *Calibration) newNames(table *names.Table, probe []watchlist.Name) Names {
+func (c *Calibration) newNames(table names.Tokenizer, probe []watchlist.Name) Names {
 	n := Names{cal: c, table: table}
 	for _, p := range probe {
 		for i, r := range names.ProbeReadings(p) {

@@ -43,6 +43,11 @@ type Token struct {
 	Weight float64
 }
 
+// Tokenizer gives the keys of words, as a Table does.
+type Tokenizer interface {
+	NewToken(Raw) *Token
+}
+
 // Parsed is a name ready for comparison.
 type Parsed struct {
 	Kind   watchlist.NameKind
