@@ -3,7 +3,6 @@ package text
 import (
 	"errors"
 	"fmt"
-	"strings"
 
 	"github.com/blevesearch/bleve/v2"
 	"github.com/blevesearch/bleve/v2/document"
@@ -31,6 +30,9 @@ type analysedField struct{ *document.TextField }
 // Analyze implements document.Field.
 func (analysedField) Analyze() {}
 
+// Size implements document.Field. Bleve wants it only for statistics that nobody reads, and would go through all words again.
+func (analysedField) Size() int { return 0 }
+
 // sharedFields holds the fields of one batch by their name and text. Most fields are the same in most entries of a list.
 type sharedFields map[[2]string]document.Field
 
@@ -39,8 +41,7 @@ type sharedFields map[[2]string]document.Field
 func (shared sharedFields) makeDocument(id watchlist.EntryID, c contents) *document.Document {
 	doc := document.NewDocument(string(id))
 	doc.Fields = make([]document.Field, 0, len(c)+1) // Bleve adds the id.
-	for name, texts := range c {
-		text := strings.Join(texts, " "+textBreak+" ")
+	for name, text := range c {
 		field := shared[[2]string{name, text}]
 		if field == nil {
 			made := document.NewTextFieldCustom(name, nil, []byte(text), index.IndexField|index.IncludeTermVectors, tokenizer{})

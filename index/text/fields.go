@@ -58,8 +58,19 @@ func Fields() []string {
 	return slices.Sorted(maps.Keys(weights))
 }
 
-// contents is what is indexed of an entry: folded texts by field.
-type contents map[string][]string
+// contents is what is indexed of an entry: for each field its folded texts, with a textBreak between two.
+type contents map[string]string
+
+// addFolded adds a folded text to a field, unless it is empty.
+func (c contents) addFolded(field, text string) {
+	if text == "" {
+		return
+	}
+	if before := c[field]; before != "" {
+		text = before + " " + textBreak + " " + text
+	}
+	c[field] = text
+}
 
 // usualFields is how many fields an entry from an office's list fills.
 const usualFields = 14
@@ -69,19 +80,15 @@ func contentsOf(e *watchlist.Entry) contents {
 	texts := make(contents, usualFields)
 	add := func(field string, values ...string) {
 		for _, v := range values {
-			if words := fold(v); len(words) > 0 {
-				texts[field] = append(texts[field], strings.Join(words, " "))
-			}
+			texts.addFolded(field, foldText(v))
 		}
 	}
 	// number adds a number as it is written and without its separators.
 	number := func(field, v string) {
-		words := fold(v)
-		if len(words) > 0 {
-			texts[field] = append(texts[field], strings.Join(words, " "))
-		}
-		if len(words) > 1 {
-			texts[field] = append(texts[field], joined(words))
+		text := foldText(v)
+		texts.addFolded(field, text)
+		if strings.Contains(text, " ") {
+			texts.addFolded(field, joined(strings.Fields(text)))
 		}
 	}
 	for _, n := range e.Names {

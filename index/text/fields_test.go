@@ -2,6 +2,7 @@ package text
 
 import (
 	"slices"
+	"strings"
 	"testing"
 
 	"vigie/watchlist"
@@ -17,7 +18,7 @@ func TestParentsWarningsContactAndBareNumbersAreIndexed(t *testing.T) {
 	for field, want := range map[string]string{
 		"parent": "saran keita", "warning": "armed", "contact": "brigade de kayes", "document": "1751199004418",
 	} {
-		if texts := got[field]; !slices.Contains(texts, want) || !slices.Contains(Fields(), field) {
+		if texts := strings.Split(got[field], " "+textBreak+" "); !slices.Contains(texts, want) || !slices.Contains(Fields(), field) {
 			t.Errorf("field %s holds %q, want %q", field, texts, want)
 		}
 	}

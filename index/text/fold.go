@@ -1,8 +1,10 @@
 package text
 
 import (
+	"bytes"
 	"strings"
 	"unicode"
+	"unicode/utf8"
 
 	"golang.org/x/text/unicode/norm"
 )
@@ -20,39 +22,32 @@ const maxWord = 64
 
 // fold gives the words of a text: lower case, without accents, split at everything
 // that is neither letter nor digit, apostrophes and hyphens among it.
-func fold(s string) []string {
-	if isASCII(s) {
-		words := strings.FieldsFunc(strings.ToLower(s), func(r rune) bool { return !unicode.IsLetter(r) && !unicode.IsDigit(r) })
-		for i, word := range words {
-			words[i] = word[:min(len(word), maxWord)]
-		}
-		return words
+func fold(s string) []string { return strings.Fields(foldText(s)) }
+
+// foldText is fold with one space between the words.
+func foldText(s string) string {
+	if !isASCII(s) {
+		s = norm.NFKD.String(s)
 	}
-	var words []string
-	var b strings.Builder
-	end := func() {
-		if b.Len() > 0 {
-			words = append(words, b.String())
-			b.Reset()
-		}
-	}
-	for _, r := range norm.NFKD.String(s) {
+	// The last word of out begins at start.
+	out, start := make([]byte, 0, 128), 0
+	for _, r := range s {
 		r = unicode.ToLower(r)
 		switch {
-		case unicode.Is(unicode.Mn, r) || unicode.Is(unicode.Cf, r):
+		case r > unicode.MaxASCII && unicode.In(r, unicode.Mn, unicode.Cf):
 		case !unicode.IsLetter(r) && !unicode.IsDigit(r):
-			end()
-		case b.Len() >= maxWord:
-		default:
-			if plain, ok := letters[r]; ok {
-				b.WriteString(plain)
-			} else {
-				b.WriteRune(r)
+			if len(out) > start {
+				out = append(out, ' ')
+				start = len(out)
 			}
+		case len(out)-start >= maxWord:
+		case r > unicode.MaxASCII && letters[r] != "":
+			out = append(out, letters[r]...)
+		default:
+			out = utf8.AppendRune(out, r)
 		}
 	}
-	end()
-	return words
+	return string(bytes.TrimSuffix(out, []byte(" ")))
 }
 
 func isASCII(s string) bool {
