@@ -24,7 +24,7 @@ func (q *query) startEarlySearch(ctx context.Context) error {
 	s := &earlySearch{stamp: q.m.c.Stamper.Stamp()}
 	ctx, s.cancel = context.WithCancel(ctx)
 	s.group, ctx = errgroup.WithContext(ctx)
-	q.startPapers(ctx, s.group)
+	s.group.Go(func() error { return q.searchPapers(ctx) })
 	q.early = s
 	return nil
 }

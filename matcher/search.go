@@ -39,53 +39,58 @@ type searchRun struct {
 	more bool
 }
 
-// startSearch runs a search in a group, and notes how it went.
-func (q *query) startSearch(group *errgroup.Group, part string, run *searchRun, search func() (more bool, err error)) {
-	group.Go(func() error {
-		return q.m.guard(part, func() (err error) {
-			start := time.Now()
-			run.more, err = search()
-			run.took = time.Since(start)
-			return err
-		})
+// runSearch runs a search, and notes how it went.
+func (q *query) runSearch(ctx context.Context, part string, run *searchRun, search func(context.Context) (more bool, err error)) error {
+	return q.m.guard(part, func() (err error) {
+		start := time.Now()
+		run.more, err = search(ctx)
+		run.took = time.Since(start)
+		return err
 	})
 }
 
-// startPapers starts the searches by name and by document that the probe asks for.
-func (q *query) startPapers(ctx context.Context, group *errgroup.Group) {
-	if len(q.probe.Names) > 0 {
-		q.startSearch(group, "name_search", &q.byName, func() (bool, error) { return q.searchNames(ctx) })
-	}
+// searchPapers runs the searches by document and by name that the probe asks for. The first is too short to be worth a goroutine.
+func (q *query) searchPapers(ctx context.Context) (err error) {
 	if len(q.probe.Documents) > 0 {
-		q.startSearch(group, "document_search", &q.byDocument, func() (bool, error) { return q.searchDocuments(ctx) })
+		err = q.runSearch(ctx, "document_search", &q.byDocument, q.searchDocuments)
 	}
+	if err == nil && len(q.probe.Names) > 0 {
+		err = q.runSearch(ctx, "name_search", &q.byName, q.searchNames)
+	}
+	return err
 }
 
-// search asks the three indexes side by side and notes their times.
-func (q *query) search(ctx context.Context) error {
-	var face searchRun
-	group, inner := errgroup.WithContext(ctx)
-	if len(q.probes) > 0 {
-		q.startSearch(group, "face_search", &face, func() (more bool, err error) {
-			if err := q.normalisePoints(inner, q.asOf, q.load.matchable); err != nil {
-				return false, err
-			}
-			q.lead.OperatingPoint, q.lead.SecondPoint = shown(q.points)
-			q.found.faces, more, err = q.searchFaces(inner, faceDepth, q.asOf, q.load.matchable)
-			if err == nil && q.parts {
-				err = q.searchParts(inner, q.found.faces)
-			}
-			return more, err
-		})
+// searchGalleries runs the search by face.
+func (q *query) searchGalleries(ctx context.Context) (more bool, err error) {
+	if err := q.normalisePoints(ctx, q.asOf, q.load.matchable); err != nil {
+		return false, err
 	}
-	if early := q.early; early != nil && early.includes(q.lead.Stamp) {
-		group.Go(func() error { return early.wait(inner) })
+	q.lead.OperatingPoint, q.lead.SecondPoint = shown(q.points)
+	q.found.faces, more, err = q.searchFaces(ctx, faceDepth, q.asOf, q.load.matchable)
+	if err == nil && q.parts {
+		err = q.searchParts(ctx, q.found.faces)
+	}
+	return more, err
+}
+
+// search searches faces and papers side by side and notes their times.
+func (q *query) search(ctx context.Context) (err error) {
+	papers := q.searchPapers
+	if q.early != nil && q.early.includes(q.lead.Stamp) {
+		papers = q.early.wait
 	} else {
-		early.stop()
-		q.startPapers(inner, group)
+		q.early.stop()
 	}
 	q.early = nil
-	err := group.Wait()
+	var face searchRun
+	if len(q.probes) == 0 {
+		err = papers(ctx)
+	} else {
+		group, inner := errgroup.WithContext(ctx)
+		group.Go(func() error { return q.runSearch(inner, "face_search", &face, q.searchGalleries) })
+		group.Go(func() error { return papers(inner) })
+		err = group.Wait()
+	}
 	if ctx.Err() != nil {
 		return fmt.Errorf("match: %w", ctx.Err())
 	}

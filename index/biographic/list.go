@@ -70,6 +70,12 @@ type record struct {
 	isMale      bool
 	// The entry has a photo, a sex, a parent, a place of birth, a document, a weak alias.
 	hasFace, hasSex, hasParents, hasBirthPlace, hasDocument, hasWeakAlias bool
+	// room holds the names and births of most entries, so that a record is one piece of memory to read and to collect.
+	room struct {
+		names  [1][]*spelling
+		words  [4]*spelling
+		births [1]watchlist.Birth
+	}
 }
 
 // posting is the key of the entries that hold a word and may have been born in a year.
@@ -183,6 +189,7 @@ func newRecord(e *watchlist.Entry, spell func(names.Raw) *spelling) *record {
 		hasFace: e.CountEncodedFaces() > 0, hasSex: e.Sex != "", isMale: e.Sex == watchlist.SexMale, hasDocument: len(e.Documents) > 0,
 		hasParents: !names.IsPlaceholder(e.Parents.Father) || !names.IsPlaceholder(e.Parents.Mother),
 	}
+	r.names, r.births = r.room.names[:0], r.room.births[:0]
 	for _, b := range e.Births {
 		r.hasBirthPlace = r.hasBirthPlace || !names.IsPlaceholder(b.Place)
 		if !b.IsTooOld() {
@@ -195,6 +202,9 @@ func newRecord(e *watchlist.Entry, spell func(names.Raw) *spelling) *record {
 	for _, n := range e.Names {
 		r.names = append(r.names, spellName(n, spell)...)
 		r.hasWeakAlias = r.hasWeakAlias || n.Kind == watchlist.NameWeak
+	}
+	if len(r.names) > 0 {
+		r.names[0] = append(r.room.words[:0], r.names[0]...)
 	}
 	return r
 }

@@ -1,6 +1,7 @@
 package name
 
 import (
+	"reflect"
 	"slices"
 	"testing"
 
@@ -141,6 +142,25 @@ func TestRememberedPairingsFollowTheTable(t *testing.T) {
 		x.SetTable(table)
 		for range 2 {
 			checkAlike(t, x, l, []watchlist.Name{{Full: "Omar Diallo"}})
+		}
+	}
+}
+
+func TestSharedTokensAreThoseOfTheTable(t *testing.T) {
+	x, list, changed := newIndex(t), tableList(300), names.InForce(tableChanges())
+	if err := x.Rebuild(entriesOf(list[:200]), 1); err != nil {
+		t.Fatal(err)
+	}
+	for _, inForce := range []*names.Table{names.Shipped(), changed, names.Shipped()} {
+		x.SetTable(inForce)
+		for _, asked := range []*names.Table{names.Shipped(), changed} {
+			for _, full := range list {
+				for _, raw := range names.Split(watchlist.Name{Full: full}) {
+					if got, want := x.ShareTokens(asked).NewToken(raw), asked.NewToken(raw); !reflect.DeepEqual(got, want) {
+						t.Fatalf("by %s while %s is in force: %+v, want %+v", asked.Version(), inForce.Version(), got, want)
+					}
+				}
+			}
 		}
 	}
 }

@@ -52,14 +52,21 @@ func (c *Calibration) NewNames(probe []watchlist.Name) Names {
 }
 
 func (c *Calibration) newNames(table names.Tokenizer, probe []watchlist.Name) Names {
-	n := Names{cal: c, table: table}
+	n := Names{cal: c, table: copyingTokenizer{table}}
 	for _, p := range probe {
 		for i, r := range names.ProbeReadings(p) {
 			n.readings = append(n.readings, nameReading{Name: r, tokens: n.tokensOf(names.Split(r)), derived: i > 0})
 		}
 	}
+	n.table = table
 	return n
 }
+
+// copyingTokenizer gives a word a token of its own each time. Comparisons tell the words of a probe apart by their addresses, and a
+// name may hold one word twice.
+type copyingTokenizer struct{ names.Tokenizer }
+
+func (c copyingTokenizer) NewToken(r names.Raw) *names.Token { return new(*c.Tokenizer.NewToken(r)) }
 
 // Compare is CompareNames for one entry.
 func (n Names) Compare(entry []watchlist.Name, explain bool) (watchlist.Evidence, bool) {

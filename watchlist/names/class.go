@@ -1,6 +1,7 @@
 package names
 
 import (
+	"maps"
 	"slices"
 	"strings"
 )
@@ -129,9 +130,6 @@ var (
 // of God is written first, as a surname (BARI, Abdul). In a name that is cut off, the
 // last word may be the beginning of a name of God.
 func joinServant(in []Raw, cut bool) []Raw {
-	if !slices.ContainsFunc(in, isServant) {
-		return in
-	}
 	if n := len(in); n > 1 && !cut && isServant(in[n-1]) {
 		first := 0
 		if isArticle(in[0].Text) {
@@ -165,6 +163,17 @@ func joinServant(in []Raw, cut bool) []Raw {
 	return out
 }
 
+// mayJoin reports whether joinServant or joinPraise may join a word to its neighbour.
+func mayJoin(r Raw) bool { return joining[r.Text] || r.Source != "" && isServant(r) }
+
+var joining = func() map[string]bool {
+	all := map[string]bool{}
+	for _, set := range []map[string]bool{servant, ofGod, faith, articledFaith, bakr} {
+		maps.Copy(all, set)
+	}
+	return all
+}()
+
 func isServant(r Raw) bool { return servant[r.Text] || r.Source == "عبد" }
 
 // together writes two words as one.
@@ -178,9 +187,6 @@ func together(a, b Raw) Raw {
 // joinPraise joins a word with "of the faith" (Nour al-Din, Salah Eddine) or "of God"
 // (Hayat Ullah, Nasr Allah), which are one given name and as often written as one.
 func joinPraise(in []Raw) []Raw {
-	if !slices.ContainsFunc(in, func(r Raw) bool { return ofGod[r.Text] || faith[r.Text] || articledFaith[r.Text] || bakr[r.Text] }) {
-		return in
-	}
 	out := in[:0:0]
 	for _, r := range in {
 		n := len(out)

@@ -2,6 +2,7 @@ package names
 
 import (
 	"bytes"
+	"slices"
 	"strings"
 	"unicode"
 	"unicode/utf8"
@@ -86,7 +87,9 @@ func Split(n watchlist.Name) []Raw {
 
 // finish joins what belongs together and marks a word that may be cut off.
 func finish(out []Raw, truncated bool) []Raw {
-	out = joinPraise(joinServant(out, truncated))
+	if slices.ContainsFunc(out, mayJoin) {
+		out = joinPraise(joinServant(out, truncated))
+	}
 	if len(out) > MaxTokens {
 		out = out[:MaxTokens]
 	}
@@ -114,8 +117,15 @@ func splitPlain(s string) ([]Raw, bool) {
 		}
 	}
 	out := make([]Raw, 0, words)
-	for w := range strings.FieldsFuncSeq(strings.ToLower(s), func(r rune) bool { return r == ' ' || r == '-' }) {
-		out = append(out, Raw{Text: w, Rich: w})
+	lower, from := strings.ToLower(s), 0
+	for i := range len(lower) + 1 {
+		if i < len(lower) && lower[i] >= 'a' {
+			continue
+		}
+		if word := lower[from:i]; word != "" {
+			out = append(out, Raw{Text: word, Rich: word})
+		}
+		from = i + 1
 	}
 	return out, true
 }
@@ -155,10 +165,9 @@ func (f *folder) rune(r rune) {
 
 func (f *folder) ascii(r rune) {
 	switch {
-	case r >= 'a' && r <= 'z':
-		f.add(string(r), string(r), string(r))
-	case r >= 'A' && r <= 'Z':
-		s := string(r + 'a' - 'A')
+	case isASCIILetter(r):
+		at := unicode.ToLower(r) - 'a'
+		s := "abcdefghijklmnopqrstuvwxyz"[at : at+1]
 		f.add(s, s, s)
 	case r == '\'' || r == '`' || r == '"':
 	case r >= '0' && r <= '9':

@@ -30,6 +30,9 @@ var zoneEscapes = strings.NewReplacer("UXX", "Ü", "Uxx", "Ü", "uxx", "ü", "NX
 
 // listOtherOrders returns a name with its first words moved to the end, for each such order in which Split joins other words.
 func listOtherOrders(n watchlist.Name) (out []watchlist.Name) {
+	if words, ok := splitPlain(n.Full); ok && !slices.ContainsFunc(words, mayJoin) {
+		return nil
+	}
 	written := strings.FieldsFunc(n.Full, func(r rune) bool { return unicode.IsSpace(r) || r == ',' || r == '-' })
 	if len(written) > MaxTokens {
 		return nil

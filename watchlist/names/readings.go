@@ -1,6 +1,7 @@
 package names
 
 import (
+	"bytes"
 	"slices"
 	"strings"
 	"unicode"
@@ -44,22 +45,38 @@ func Readings(n watchlist.Name) []watchlist.Name {
 
 // isPlain reports quickly whether a name surely has no reading but the written one.
 func isPlain(full string) bool {
-	if strings.ContainsAny(full, openingBrackets+doubleQuotes+"@") || strings.Contains(full, " '") || strings.Contains(full, " ‘") ||
-		strings.Contains(full, " ’") {
-		return false
-	}
-	previous := ""
-	for w := range strings.FieldsFuncSeq(full, func(r rune) bool { return unicode.IsSpace(r) || unicode.IsPunct(r) && r != '\'' }) {
-		if w = strings.Map(foldRoughly, w); notable[w] || w == previous {
+	var last rune
+	for _, r := range full {
+		if !isASCIILetter(r) && (strings.ContainsRune(openingBrackets+doubleQuotes+"@", r) || last == ' ' && strings.ContainsRune("'‘’", r)) {
 			return false
 		}
-		previous = w
+		last = r
+	}
+	isBreak := func(r rune) bool { return !isASCIILetter(r) && (unicode.IsSpace(r) || unicode.IsPunct(r) && r != '\'') }
+	// folded holds the words so far, of which the last begins at previous.
+	folded, previous := make([]byte, 0, 128), 0
+	for word := range strings.FieldsFuncSeq(full, isBreak) {
+		from := len(folded)
+		for _, r := range word {
+			if r = foldRoughly(r); r >= 0 {
+				folded = utf8.AppendRune(folded, r)
+			}
+		}
+		if notable[string(folded[from:])] || bytes.Equal(folded[previous:from], folded[from:]) {
+			return false
+		}
+		previous = from
 	}
 	return true
 }
 
+func isASCIILetter(r rune) bool { return r|0x20 >= 'a' && r|0x20 <= 'z' }
+
 // foldRoughly folds a character as Split does, as far as the notable words need it, in a fraction of the time.
 func foldRoughly(r rune) rune {
+	if isASCIILetter(r) {
+		return r | 0x20
+	}
 	if r >= utf8.RuneSelf {
 		r = findBaseLetter(r)
 	}

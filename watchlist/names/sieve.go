@@ -48,10 +48,12 @@ func (s *Sieve) AtMost(i int, word *Sketch) float64 { return s.sketches[i].AtMos
 
 // MayPair reports whether a listed word is like word i of the probe, or may be a part of it. That depends on these two words alone.
 func (s *Sieve) MayPair(i int, word *Token, sketch *Sketch) bool {
-	if isPartOf(word, s.probe[i]) {
+	most := s.AtMost(i, sketch)
+	// The sketches of a word and of its part look alike, unless the part is very short.
+	if (most > 0 || sketch.Letters() <= 3) && isPartOf(word, s.probe[i]) {
 		return true
 	}
-	if s.AtMost(i, sketch) == 0 {
+	if most == 0 {
 		return false
 	}
 	similarity, _ := Similarity(s.probe[i], word)
