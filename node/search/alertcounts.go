@@ -7,6 +7,7 @@ import (
 	"sync"
 	"sync/atomic"
 	"time"
+	"unique"
 
 	"github.com/prometheus/client_golang/prometheus"
 
@@ -15,6 +16,7 @@ import (
 	"vigie/index/listing"
 	"vigie/internal/metrics"
 	"vigie/watchlist"
+	"vigie/watchlist/list/edition"
 )
 
 const (
@@ -127,29 +129,35 @@ func (a *AlertCounter) count(ctx context.Context, unchangedSince int64) (AlertCe
 }
 
 func (a *AlertCounter) tally(ctx context.Context, unchangedSince int64) (AlertCensus, error) {
-	census := AlertCensus{At: a.now(), Groups: map[AlertGroup]AlertTally{}}
-	active, floor, err := a.forecaster.updateForecasts(ctx, census.At, snapshot.NewPacer(&a.waiting).Step)
+	// Neighbours are mostly alike, so the group is looked up only when something that decides it has changed.
+	type likeness struct {
+		kind                    unique.Handle[listing.Kind]
+		making                  unique.Handle[edition.Making]
+		isDiscreet, isUnchanged bool
+	}
+	var last likeness
+	var tally *AlertTally
+	tallies := map[AlertGroup]*AlertTally{}
+	add := func(r *listing.Row) {
+		if now := (likeness{r.Kind, r.Making, r.Forecast.IsDiscreet, r.UpdatedAt <= unchangedSince}); now != last {
+			group := AlertGroup{
+				Owner: r.Kind.Value().Origin, Public: r.Making.Value().Source.IsPublic(), Discreet: now.isDiscreet, Unchanged: now.isUnchanged,
+			}
+			if tallies[group] == nil {
+				tallies[group] = new(AlertTally)
+			}
+			last, tally = now, tallies[group]
+		}
+		tally.Add(r)
+	}
+	at := a.now()
+	floor, err := a.forecaster.visitForecasts(ctx, at, snapshot.NewPacer(&a.waiting).Step, add)
 	if err != nil {
 		return AlertCensus{}, fmt.Errorf("count the entries: %w", err)
 	}
-	census.FloorOverBudget = floor
-	// Neighbours are mostly of one group, so its tally is looked up only when that changes.
-	var group AlertGroup
-	var tally AlertTally
-	for i, r := range active {
-		own := AlertGroup{
-			Owner: r.Kind.Value().Origin, Public: r.Making.Value().Source.IsPublic(), Discreet: r.Forecast.IsDiscreet,
-			Unchanged: r.UpdatedAt <= unchangedSince,
-		}
-		if i > 0 && own != group {
-			census.Groups[group] = tally
-			tally = census.Groups[own]
-		}
-		group = own
-		tally.Add(r)
-	}
-	if len(active) > 0 {
-		census.Groups[group] = tally
+	census := AlertCensus{At: at, Groups: map[AlertGroup]AlertTally{}, FloorOverBudget: floor}
+	for group, tally := range tallies {
+		census.Groups[group] = *tally
 	}
 	return census, nil
 }

@@ -22,26 +22,30 @@ type listForecaster struct {
 	begin       func() forecastFunc
 }
 
-// updateForecasts returns the rows of the active entries, each with its present forecast, and watchlist.AlertForecast.FloorOverBudget.
-// It calls pace before each entry that it judges.
-func (f *listForecaster) updateForecasts(ctx context.Context, now int64, pace func()) (active []*listing.Row, floor float64, _ error) {
-	all := f.rows.ListRows(listing.ByID)
-	active = make([]*listing.Row, 0, len(all))
+// visitForecasts calls visit with the row of each active entry, once that has its present forecast, and returns
+// watchlist.AlertForecast.FloorOverBudget. It calls pace before each entry that it judges.
+func (f *listForecaster) visitForecasts(ctx context.Context, now int64, pace func(), visit func(*listing.Row)) (floor float64, err error) {
 	var open []*listing.Row
 	hasPerson := false
-	for _, r := range all {
-		if r.Kind.Value().Status != watchlist.StatusActive || r.Ended(now) {
-			continue
-		}
-		active = append(active, r)
-		// Only the forecast of a person tells the floor, so one is judged even if all are fixed.
-		if !r.Forecast.IsFixed || !hasPerson && r.Forecast.When != "" {
+	for _, r := range f.rows.ListRows(listing.ByID) {
+		switch {
+		case r.Kind.Value().Status != watchlist.StatusActive || r.Ended(now):
+		case !r.Forecast.IsFixed:
 			open = append(open, r)
-			hasPerson = hasPerson || r.Forecast.IsFixed
+		case !hasPerson && r.Forecast.When != "":
+			// Only the forecast of a person tells the floor, so one is judged even if all are fixed.
+			open, hasPerson = append(open, r), true
+		default:
+			visit(r)
 		}
 	}
-	floor, err := f.judge(ctx, open, pace)
-	return active, floor, err
+	if floor, err = f.judge(ctx, open, pace); err != nil {
+		return 0, err
+	}
+	for _, r := range open {
+		visit(r)
+	}
+	return floor, nil
 }
 
 // judge gives some rows their forecasts, and returns the floor that these tell.
