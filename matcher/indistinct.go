@@ -152,7 +152,8 @@ type trial struct {
 
 func (f *forecaster) newTrial(e *watchlist.Entry) trial {
 	table := f.m.c.NameTable()
-	return trial{m: f.m, table: table, names: f.m.compare.names(f.m.shareTokens(table), findOwnName(e)), counts: newListCounts(f.m.c.Biographics)}
+	compare := f.m.compare.names(f.m.shareTokens(table), findOwnName(e))
+	return trial{m: f.m, table: table, names: compare, counts: newListCounts(f.m.c.Biographics)}
 }
 
 // findOwnName returns an entry's first name that is no weak alias, or nothing.

@@ -14,7 +14,9 @@ type sharingTokenizer map[names.Raw]*names.Token
 func (s sharingTokenizer) NewToken(r names.Raw) *names.Token { return getOrMake(s, r, names.NewToken) }
 
 func TestSharedTokensChangeNoComparison(t *testing.T) {
-	count := func(names.Raw) watchlist.WordCount { return watchlist.WordCount{Listed: watchlist.Proportion{Count: 2, Total: 2000}} }
+	count := func(names.Raw) watchlist.WordCount {
+		return watchlist.WordCount{Listed: watchlist.Proportion{Count: 2, Total: 2000}}
+	}
 	list := []string{"Diarra Diarra Fall", "Diarra Fall", "Fall", "Awa Diarra", "Fall Fall", "DiarraFall"}
 	for _, typed := range list {
 		probe := []watchlist.Name{{Full: typed}}

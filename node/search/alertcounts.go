@@ -141,7 +141,8 @@ func (a *AlertCounter) tally(ctx context.Context, unchangedSince int64) (AlertCe
 	add := func(r *listing.Row) {
 		if now := (likeness{r.Kind, r.Making, r.Forecast.IsDiscreet, r.UpdatedAt <= unchangedSince}); now != last {
 			group := AlertGroup{
-				Owner: r.Kind.Value().Origin, Public: r.Making.Value().Source.IsPublic(), Discreet: now.isDiscreet, Unchanged: now.isUnchanged,
+				Owner: r.Kind.Value().Origin, Public: r.Making.Value().Source.IsPublic(),
+				Discreet: now.isDiscreet, Unchanged: now.isUnchanged,
 			}
 			if tallies[group] == nil {
 				tallies[group] = new(AlertTally)

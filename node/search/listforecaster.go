@@ -63,7 +63,8 @@ func (f *listForecaster) judge(ctx context.Context, rows []*listing.Row, pace fu
 			found := forecast(e)
 			floor = max(floor, found.FloorOverBudget)
 			page[i].Forecast = listing.Forecast{
-				When: found.When, IsFixed: found.IsFixed, IsDisplaced: found.Displaced, IsDiscreet: e.Action == watchlist.ActionDiscreetCheck,
+				When: found.When, IsFixed: found.IsFixed, IsDisplaced: found.Displaced,
+				IsDiscreet: e.Action == watchlist.ActionDiscreetCheck,
 			}
 		}
 	}

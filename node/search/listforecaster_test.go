@@ -52,8 +52,9 @@ func (l *forecastList) write(random *rand.Rand, number int, name string) (isFull
 		owner = "MLI"
 	}
 	e := &watchlist.Entry{
-		ID: watchlist.EntryID(fmt.Sprintf("%s-%06d", owner, number)), Origin: watchlist.Origin{Country: owner}, Status: watchlist.StatusActive,
-		ExpiresAt: countedAt + 1, Names: []watchlist.Name{{Full: name}}, Nationalities: []watchlist.Country{"SEN"},
+		ID: watchlist.EntryID(fmt.Sprintf("%s-%06d", owner, number)), Origin: watchlist.Origin{Country: owner},
+		Status: watchlist.StatusActive, ExpiresAt: countedAt + 1,
+		Names: []watchlist.Name{{Full: name}}, Nationalities: []watchlist.Country{"SEN"},
 	}
 	born := watchlist.PartialDate{Year: 1960 + random.IntN(40), Month: 1 + random.IntN(12), Day: 1 + random.IntN(28)}
 	switch random.IntN(8) {

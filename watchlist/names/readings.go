@@ -45,9 +45,10 @@ func Readings(n watchlist.Name) []watchlist.Name {
 
 // isPlain reports quickly whether a name surely has no reading but the written one.
 func isPlain(full string) bool {
+	const marks, apostrophes = openingBrackets + doubleQuotes + "@", "'‘’"
 	var last rune
 	for _, r := range full {
-		if !isASCIILetter(r) && (strings.ContainsRune(openingBrackets+doubleQuotes+"@", r) || last == ' ' && strings.ContainsRune("'‘’", r)) {
+		if !isASCIILetter(r) && (strings.ContainsRune(marks, r) || last == ' ' && strings.ContainsRune(apostrophes, r)) {
 			return false
 		}
 		last = r

@@ -1,4 +1,4 @@
-package request
+package text
 
 import (
 	"errors"
@@ -11,15 +11,12 @@ import (
 
 	"github.com/blevesearch/bleve/v2"
 
-	"vigie/cluster"
-	textindex "vigie/index/text"
-	"vigie/node"
 	"vigie/watchlist"
 )
 
 // slowList gives one entry a page, and takes a time for each.
 type slowList struct {
-	textindex.Source
+	Source
 	pauses []time.Duration
 }
 
@@ -35,10 +32,6 @@ func (l slowList) Entries(after watchlist.EntryID, _ int, _ func(*watchlist.Entr
 	return []*watchlist.Entry{e}, e.ID, nil
 }
 
-type emptyStamper struct{ cluster.Consensus }
-
-func (emptyStamper) Stamp() watchlist.ListStamp { return watchlist.ListStamp{} }
-
 // replaceByZero points a variable at a zero value until the test ends.
 func replaceByZero[T any](t *testing.T, variable **T) {
 	before := *variable
@@ -48,14 +41,14 @@ func replaceByZero[T any](t *testing.T, variable **T) {
 
 // The clock is synctest's, so no result depends on the machine's speed.
 func TestFirstTextSearchWaitsWhileTheIndexGrows(t *testing.T) {
-	const readTimeout, answerTimeout = time.Second, 12 * time.Second
-	const slow, stalled = textPatience * readTimeout * 9 / 10, 3 * textPatience * readTimeout
+	const timeout, slow, stalled = 10 * time.Second, 9 * time.Second, 30 * time.Second
 	for name, c := range map[string]struct {
-		pauses []time.Duration
-		want   error
+		pauses  []time.Duration
+		repeats int
+		want    error
 	}{
-		"a build of several times the patience": {[]time.Duration{slow, slow, slow, slow, slow}, nil},
-		"a build that stalls":                   {[]time.Duration{slow, stalled}, watchlist.ErrTextBuilding},
+		"a build of several times the timeout": {[]time.Duration{slow, slow, slow, slow, slow}, 4, nil},
+		"a build that stalls":                  {[]time.Duration{slow, stalled}, 1, watchlist.ErrTextBuilding},
 	} {
 		t.Run(name, func(t *testing.T) {
 			// Bleve's workers belong to its global configuration, and must run inside the bubble.
@@ -63,29 +56,22 @@ func TestFirstTextSearchWaitsWhileTheIndexGrows(t *testing.T) {
 			synctest.Test(t, func(t *testing.T) {
 				bleve.Config.SetAnalysisQueueSize(1)
 				defer bleve.Config.Shutdown()
-				index, err := textindex.New(slog.New(slog.DiscardHandler))
+				index, err := New(slog.New(slog.DiscardHandler))
 				if err != nil {
 					t.Fatal(err)
 				}
 				defer index.Close()
 				index.StartOnDemand(slowList{pauses: c.pauses})
-				env := &Env{Node: &node.Node{Texts: index, Consensus: emptyStamper{}}, ReadTimeout: readTimeout, AnswerTimeout: answerTimeout}
-				deadline := time.Now().Add(answerTimeout)
-				ctx := WithCall(t.Context(), &Call{SetWriteDeadline: func(at time.Time) error {
-					deadline = at
-					return nil
-				}})
-
-				if err := env.AwaitTexts(ctx); !errors.Is(err, c.want) {
-					t.Fatalf("%v, want %v", err, c.want)
-				}
-				if time.Now().After(deadline) {
-					t.Error("the answer can no longer be written")
+				repeats := 0
+				err = index.WaitWhileGrowing(t.Context(), 0, timeout, func() { repeats++ })
+				if !errors.Is(err, c.want) || repeats != c.repeats {
+					t.Fatalf("%v after %d repeats, want %v after %d", err, repeats, c.want, c.repeats)
 				}
 				if c.want != nil {
 					return
 				}
-				if found, err := index.Search(ctx, watchlist.TextQuery{Text: "pirogue", K: 10}); err != nil || found.Total != len(c.pauses) {
+				found, err := index.Search(t.Context(), watchlist.TextQuery{Text: "pirogue", K: 10})
+				if err != nil || found.Total != len(c.pauses) {
 					t.Errorf("found %d of %d: %v", found.Total, len(c.pauses), err)
 				}
 			})
