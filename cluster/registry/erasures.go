@@ -2,6 +2,8 @@ package registry
 
 import (
 	"bytes"
+	"maps"
+	"slices"
 
 	"vigie/watchlist"
 )
@@ -21,22 +23,16 @@ func (s *Store) Erasures(after string, limit int) (list []watchlist.Erasure, nex
 	return list, "", nil
 }
 
-// DropVersions deletes the earlier versions that batches keep of erased records. It
-// looks at the ids of all that are kept, once for all of them. Lists of created entries hold
-// ids alone, as erasures do, and stay.
+// DropVersions deletes the earlier versions that batches keep of erased records. Lists of created entries hold ids alone, as erasures
+// do, and stay.
 func (t *Tx) DropVersions(erased map[string]bool) error {
+	ids := slices.DeleteFunc(slices.Sorted(maps.Keys(erased)), func(id string) bool { return !erased[id] })
 	for _, b := range []bucket{bucketUndo, bucketReportUndo} {
 		bb := t.table(b)
 		if bb == nil {
 			continue
 		}
-		var found [][]byte
-		c := bb.Cursor()
-		for k, _ := c.First(); k != nil; k, _ = c.Next() {
-			if len(k) > undoPrefix && erased[string(k[undoPrefix:])] {
-				found = append(found, bytes.Clone(k))
-			}
-		}
+		found := findVersionKeys(bb.Cursor(), ids)
 		for _, k := range found {
 			r, err := t.open(b, k, bb.Get(k))
 			if err != nil {
@@ -48,4 +44,28 @@ func (t *Tx) DropVersions(erased map[string]bool) error {
 		}
 	}
 	return nil
+}
+
+// findVersionKeys returns the keys under which any batch keeps one of some sorted ids. It leaps over the other ids of each batch.
+func findVersionKeys(c cursor, ids []string) (found [][]byte) {
+	for k, _ := c.First(); k != nil; {
+		if len(k) <= undoPrefix {
+			k, _ = c.Next()
+			continue
+		}
+		batch := k[:undoPrefix]
+		at, isErased := slices.BinarySearch(ids, string(k[undoPrefix:]))
+		switch nextBatch := after(batch); {
+		case isErased:
+			found = append(found, bytes.Clone(k))
+			k, _ = c.Next()
+		case at < len(ids):
+			k, _ = c.Seek(slices.Concat(batch, []byte(ids[at])))
+		case nextBatch != nil:
+			k, _ = c.Seek(nextBatch)
+		default:
+			return found
+		}
+	}
+	return found
 }

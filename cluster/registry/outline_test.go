@@ -21,6 +21,7 @@ func TestOutline(t *testing.T) {
 			e.Extensions = []watchlist.Extension{{At: 1, Assessment: "needed"}}[:n%2]
 			e.Faces = []watchlist.Face{{ID: "f1", Model: "m", Template: []byte{1}, Photo: "aa"}, {ID: "f2", Model: "m", Template: []byte{2}}}[:n%3]
 			if n > 1 {
+				e.ReleasableTo = []watchlist.Country{"MLI"}
 				e.LegalBasis, e.CreatedAt, e.Creation, e.Corrected.Revision = "warrant", 1, &watchlist.Creation{Batch: "b"}, 2
 				e.Sex, e.Parents, e.Source = "M", watchlist.Parents{Father: "Alpha"}, watchlist.Source{Format: "un", ID: "1"}
 			}
@@ -35,7 +36,7 @@ func TestOutline(t *testing.T) {
 		must(t, err)
 		o := watchlist.Entry{ID: e.ID, Status: e.Status, Documents: e.Documents, ReviewBy: e.ReviewBy, ExpiresAt: e.ExpiresAt, Extensions: e.Extensions}
 		o.Category, o.Names, o.Births, o.Nationalities = e.Category, e.Names, e.Births, e.Nationalities
-		o.Sex, o.Parents, o.Source = e.Sex, e.Parents, e.Source
+		o.Sex, o.Parents, o.Source, o.ReleasableTo = e.Sex, e.Parents, e.Source, e.ReleasableTo
 		o.LegalBasis, o.CreatedAt, o.Creation, o.Corrected = e.LegalBasis, e.CreatedAt, e.Creation, e.Corrected
 		for _, f := range e.Faces {
 			o.Faces = append(o.Faces, watchlist.Face{ID: f.ID, Model: f.Model, Photo: f.Photo})

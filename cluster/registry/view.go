@@ -65,9 +65,14 @@ func (v *View) State() State { return v.state }
 // Records iterates over all replicated records in plain, bucket by bucket. The
 // order within a bucket differs between nodes. Values are the caller's.
 func (v *View) Records() iter.Seq2[Record, error] {
+	return v.scanBuckets(func(b bucket) bool { return !b.derived })
+}
+
+// scanBuckets iterates over the buckets that are wanted. It stops after an error.
+func (v *View) scanBuckets(isWanted func(bucket) bool) iter.Seq2[Record, error] {
 	return func(yield func(Record, error) bool) {
 		for _, b := range buckets() {
-			if b.derived {
+			if !isWanted(b) {
 				continue
 			}
 			for r, err := range v.scan(b, nil) {

@@ -29,7 +29,7 @@ func (s *Retention) purge(ctx context.Context) error {
 		return err
 	}
 	read := 0
-	for r, err := range v.Records() {
+	for r, err := range v.RecordsWithBlobs() {
 		if err != nil {
 			return errors.Join(err, v.Close())
 		}

@@ -80,7 +80,7 @@ func findChanges(reg *registry.Store, w theftWindow) (all []watchlist.RecordChan
 
 func findEntryChanges(reg *registry.Store, w theftWindow) (out []watchlist.RecordChange, _ error) {
 	var touched []watchlist.EntryID
-	for e, err := range reg.Each() {
+	for e, err := range reg.EachOutline() {
 		if err != nil {
 			return nil, err
 		}

@@ -310,7 +310,7 @@ func refs(v *registry.View) (map[watchlist.BlobID]string, error) {
 	if err != nil && !errors.Is(err, watchlist.ErrNotFound) {
 		return nil, err
 	}
-	for r, err := range v.Records() {
+	for r, err := range v.RecordsWithBlobs() {
 		if err != nil {
 			return nil, err
 		}
