@@ -4602,7 +4602,8 @@ paths:
         complete container: `vigie partner import` sends long files in parts. The file is verified
         like data from the network. A part that fails is refused with 422 `feed_refused` and the
         reason, and changes nothing. Earlier parts stay imported. It is safe to send the same file
-        twice.
+        twice. If the part has the table of buckets, the header `X-Vigie-Buckets` says which buckets
+        differed from it: 4,096 bits in Base64, the lowest bit of each byte first. The other buckets need not be sent.
       x-permission: cluster.manage
       x-audit: cluster
       x-change: undone by setSharingPolicy

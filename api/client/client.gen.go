@@ -15524,7 +15524,8 @@ type ClientInterface interface {
 	// complete container: `vigie partner import` sends long files in parts. The file is verified
 	// like data from the network. A part that fails is refused with 422 `feed_refused` and the
 	// reason, and changes nothing. Earlier parts stay imported. It is safe to send the same file
-	// twice.
+	// twice. If the part has the table of buckets, the header `X-Vigie-Buckets` says which buckets
+	// differed from it: 4,096 bits in Base64, the lowest bit of each byte first. The other buckets need not be sent.
 	//
 	// Takes any type of body and a specified content type.
 	//
@@ -15537,7 +15538,8 @@ type ClientInterface interface {
 	// complete container: `vigie partner import` sends long files in parts. The file is verified
 	// like data from the network. A part that fails is refused with 422 `feed_refused` and the
 	// reason, and changes nothing. Earlier parts stay imported. It is safe to send the same file
-	// twice.
+	// twice. If the part has the table of buckets, the header `X-Vigie-Buckets` says which buckets
+	// differed from it: 4,096 bits in Base64, the lowest bit of each byte first. The other buckets need not be sent.
 	//
 	// Takes a body of the `application/json` content type.
 	//
@@ -21322,7 +21324,8 @@ func (c *Raw) ExportPartnerFeed(ctx context.Context, country PartnerCountry, par
 // complete container: `vigie partner import` sends long files in parts. The file is verified
 // like data from the network. A part that fails is refused with 422 `feed_refused` and the
 // reason, and changes nothing. Earlier parts stay imported. It is safe to send the same file
-// twice.
+// twice. If the part has the table of buckets, the header `X-Vigie-Buckets` says which buckets
+// differed from it: 4,096 bits in Base64, the lowest bit of each byte first. The other buckets need not be sent.
 //
 // Takes any type of body and a specified content type.
 //
@@ -21345,7 +21348,8 @@ func (c *Raw) ImportPartnerFileWithBody(ctx context.Context, country PartnerCoun
 // complete container: `vigie partner import` sends long files in parts. The file is verified
 // like data from the network. A part that fails is refused with 422 `feed_refused` and the
 // reason, and changes nothing. Earlier parts stay imported. It is safe to send the same file
-// twice.
+// twice. If the part has the table of buckets, the header `X-Vigie-Buckets` says which buckets
+// differed from it: 4,096 bits in Base64, the lowest bit of each byte first. The other buckets need not be sent.
 //
 // Takes a body of the `application/json` content type.
 //

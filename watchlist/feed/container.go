@@ -125,12 +125,12 @@ func NewContainerReader(r io.Reader) (*ContainerReader, error) {
 }
 
 func (c *ContainerReader) read(n int) ([]byte, error) {
-	var buf bytes.Buffer
-	if _, err := io.CopyN(&buf, c.r, int64(n)); err != nil {
+	b := make([]byte, n) // Next has checked that this is at most MaxFrame.
+	if _, err := io.ReadFull(c.r, b); err != nil {
 		return nil, reject(Malformed, "container cut off")
 	}
-	c.sum.Write(buf.Bytes())
-	return buf.Bytes(), nil
+	c.sum.Write(b)
+	return b, nil
 }
 
 // Next gives the next part; io.EOF after the last one, and only if the file was whole.

@@ -39,12 +39,26 @@ func ParseLeafHashes(b []byte) (h LeafHashes, ok bool) {
 		return h, false
 	}
 	from := binary.BigEndian.Uint64(b)
-	all := slices.Collect(slices.Chunk(b[8:], sha256.Size))
+	all := slices.AppendSeq(make([][]byte, 0, len(b)/sha256.Size), slices.Chunk(b[8:], sha256.Size))
 	subtrees := bits.OnesCount64(from)
 	if subtrees > len(all) || from > math.MaxInt64 {
 		return h, false
 	}
 	return LeafHashes{From: from, Frontier: all[:subtrees], Hashes: all[subtrees:]}, true
+}
+
+// SkipTo returns hashes that give the same proofs from a size on, and are shorter. It returns h if that does not cover the size.
+func (h LeafHashes) SkipTo(size uint64) LeafHashes {
+	known, err := ranges().NewRange(0, h.From, slices.Clone(h.Frontier))
+	if err != nil || size < h.From || size-h.From > uint64(len(h.Hashes)) {
+		return h
+	}
+	for _, hash := range h.Hashes[:size-h.From] {
+		if known.Append(hash, nil) != nil {
+			return h
+		}
+	}
+	return LeafHashes{From: size, Frontier: known.Hashes(), Hashes: h.Hashes[size-h.From:]}
 }
 
 // Prove returns the proof of consistency from a size to the last leaf. ok is false if the hashes do not cover that size.
@@ -88,4 +102,22 @@ func (c *Codec) SealEnclosure(t PartType, plain []byte, id ID, epoch uint64, gen
 func (c *Codec) OpenEnclosure(t PartType, box []byte, id ID, keys ContentKeys) ([]byte, error) {
 	_, plain, err := c.open(box, enclosureBoxes[t], id, keys)
 	return plain, err
+}
+
+// BucketSet has a bit for each bucket, the lowest bit first. It says which buckets of a file its reader lacks.
+type BucketSet []byte
+
+// NewBucketSet returns the set of some buckets.
+func NewBucketSet(buckets []int) BucketSet {
+	set := make(BucketSet, Buckets/8)
+	for _, n := range buckets {
+		set[n/8] |= 1 << (n % 8)
+	}
+	return set
+}
+
+// Skips reports whether the box of a PartBucket is surely none of the set. A set that is not whole, such as nil, skips nothing.
+func (s BucketSet) Skips(box BoxHead) bool {
+	n := box.First % Buckets
+	return len(s) == Buckets/8 && s[n/8]&(1<<(n%8)) == 0
 }

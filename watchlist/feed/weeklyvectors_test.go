@@ -70,6 +70,16 @@ func TestWeeklyVector(t *testing.T) {
 		if _, ok := hashes.Prove(size); ok != (size >= 3 && size <= 7) {
 			t.Errorf("a proof from %d: %t", size, ok)
 		}
+		short, _ := feed.ParseLeafHashes(hashes.SkipTo(size).Encode())
+		if isCovered := size >= 3 && size <= 7; isCovered != (short.From == size) {
+			t.Errorf("after a skip to %d the hashes begin at %d", size, short.From)
+		}
+		for from := size; from <= 7; from++ {
+			want, _ := hashes.Prove(from)
+			if proof, _ := short.Prove(from); !slices.Equal(hexes(proof), hexes(want)) {
+				t.Errorf("after a skip to %d the proof from %d is %x", size, from, proof)
+			}
+		}
 	}
 	for length := range encoded {
 		cut, _ := feed.ParseLeafHashes(encoded[:length])

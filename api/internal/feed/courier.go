@@ -3,6 +3,7 @@ package feed
 import (
 	"bufio"
 	"context"
+	"encoding/base64"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -76,8 +77,12 @@ func (h *Handler) ImportPartnerFile(
 		return nil, request.FailDetail("not_found",
 			"That file is this country's own: send it to the partner, and import the one that came back.")
 	}
-	if err := h.Node.Partners.ImportFeed(ctx, origin, c.Caller.ID, req.Body.File); err != nil {
+	wanted, err := h.Node.Partners.ImportFeed(ctx, origin, c.Caller.ID, req.Body.File)
+	if err != nil {
 		return nil, err
+	}
+	if wanted != nil {
+		c.Headers["X-Vigie-Buckets"] = base64.StdEncoding.EncodeToString(wanted)
 	}
 	l, ok := h.findReceivedList(origin)
 	if !ok {

@@ -12,8 +12,8 @@ import (
 )
 
 // ImportFeed imports a courier's file of a partner's feed; see upstream.Import. A refusal is a *watchlist.FeedError.
-func (s *Service) ImportFeed(ctx context.Context, origin watchlist.Country, actor string, file []byte) error {
-	err := ImportWithPhotos(ctx, s.puller.c, origin, actor, file, func(photo []byte) error {
+func (s *Service) ImportFeed(ctx context.Context, origin watchlist.Country, actor string, file []byte) (feed.BucketSet, error) {
+	wanted, err := ImportWithPhotos(ctx, s.puller.c, origin, actor, file, func(photo []byte) error {
 		if _, err := s.Cluster.Blobs.Local(blob.Name(photo)); err == nil {
 			return nil
 		}
@@ -21,9 +21,9 @@ func (s *Service) ImportFeed(ctx context.Context, origin watchlist.Country, acto
 		return err
 	})
 	if r, ok := errors.AsType[*feed.Rejection](err); ok {
-		return &watchlist.FeedError{Reason: string(r.Reason), Detail: r.Detail}
+		return nil, &watchlist.FeedError{Reason: string(r.Reason), Detail: r.Detail}
 	}
-	return err
+	return wanted, err
 }
 
 // PartnerAges returns the ages of the partners' lists. It reads only memory.

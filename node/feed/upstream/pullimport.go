@@ -18,28 +18,31 @@ import (
 // more than the network: what is refused is a *feed.Rejection and changes nothing, but
 // what came before it in the file stays. Taking the same file over again does no harm.
 func Import(ctx context.Context, c Cluster, origin watchlist.Country, actor string, file []byte) error {
-	return ImportWithPhotos(ctx, c, origin, actor, file, nil)
+	_, err := ImportWithPhotos(ctx, c, origin, actor, file, nil)
+	return err
 }
 
-// ImportWithPhotos is Import that also hands keep each photo that the partner has signed for.
+// ImportWithPhotos is Import that also hands keep each photo that the partner has signed for. If the file has a table, it
+// returns the buckets that differed here.
 func ImportWithPhotos(
 	ctx context.Context, c Cluster, origin watchlist.Country, actor string, file []byte, keep func(photo []byte) error,
-) error {
+) (feed.BucketSet, error) {
 	r, err := feed.NewContainerReader(bytes.NewReader(file))
 	if err != nil {
-		return err
+		return nil, err
 	}
 	im := &importing{in: newIntake(c, origin, actor), keepPhoto: keep}
 	for {
 		t, b, err := r.Next()
 		if errors.Is(err, io.EOF) {
-			return im.end(ctx)
+			err = im.end(ctx)
+			return im.want, err
 		}
 		if err != nil {
-			return err
+			return nil, err
 		}
 		if err := im.part(ctx, t, b); err != nil {
-			return err
+			return nil, err
 		}
 	}
 }
@@ -58,7 +61,7 @@ type importing struct {
 	keepPhoto func([]byte) error
 	// buckets gathers those of the table in the file that differ here, which are want.
 	buckets *buckets
-	want    map[int]bool
+	want    feed.BucketSet
 }
 
 func (im *importing) part(ctx context.Context, t feed.PartType, b []byte) error {
@@ -108,7 +111,7 @@ func (im *importing) part(ctx context.Context, t feed.PartType, b []byte) error 
 		if im.buckets == nil {
 			return &feed.Rejection{Reason: feed.Malformed, Detail: "buckets without their table"}
 		}
-		if h, ok := feed.ReadBoxHead(b); ok && !im.want[int(h.First&(feed.Buckets-1))] {
+		if head, ok := feed.ReadBoxHead(b); ok && im.want.Skips(head) {
 			return nil // the same here
 		}
 		_, err := im.buckets.add(b)
@@ -232,10 +235,7 @@ func (im *importing) table(ctx context.Context, b []byte) error {
 	if err != nil {
 		return err
 	}
-	im.want = map[int]bool{}
-	for _, n := range append(want, lacking...) {
-		im.want[n] = true
-	}
+	im.want = feed.NewBucketSet(append(want, lacking...))
 	im.buckets = &buckets{table: feed.NewTableProver(b), take: func(p []command.ReceivedPart) error { return im.take(ctx, p) }}
 	if !gone {
 		return nil

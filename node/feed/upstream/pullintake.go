@@ -195,6 +195,9 @@ func (in *intake) lacking() (out []int, err error) {
 		return r.Aside || r.Revoked > 0 || isDropped(r) && r.Expires > now
 	}
 	err = in.view(func(v *registry.View) error {
+		if k, err := v.Received(in.origin); err == nil && k.Live == k.Entries+k.Reports {
+			return nil // Every record has its copy.
+		}
 		for n := range feed.Buckets {
 			list, err := v.ReceivedBucket(in.origin, n)
 			if err != nil {

@@ -1,9 +1,8 @@
 package feed
 
 import (
-	"bytes"
 	"context"
-	"errors"
+	"encoding/base64"
 	"fmt"
 	"io"
 	"os"
@@ -12,12 +11,8 @@ import (
 
 	"vigie/api/client"
 	"vigie/cmd/internal/cli"
-	"vigie/internal/hint"
 	"vigie/watchlist/feed"
 )
-
-// maxRequestBytes is how much of a courier's file goes into one request, unless a single part is longer.
-const maxRequestBytes = 4 << 20
 
 func partnerImportCmd(env *cli.Env) *cobra.Command {
 	return &cobra.Command{
@@ -61,123 +56,27 @@ is refused. For a partner on release 1.2.0 or older, the error says which file t
 
 // sendFeed sends a courier's file to a node in pieces, and returns the state of the partner's list after the last
 // piece.
-func sendFeed(ctx context.Context, env *cli.Env, file io.ReadSeeker) (*client.PartnerList, error) {
-	country, total, err := scanFeed(file)
+func sendFeed(ctx context.Context, env *cli.Env, f *os.File) (*client.PartnerList, error) {
+	file, err := scanFeed(f)
 	if err != nil {
 		return nil, err
 	}
 	c := env.Client()
+	// Without an answer the whole file is sent, and the import says what is wrong.
+	params := &client.GetPartnerParams{Consistency: client.GetPartnerParamsConsistencyLocal}
+	if partner, err := cli.Answer[client.Partner](c.GetPartner(ctx, file.country, params)); err == nil {
+		file.heldLeaves = uint64(partner.Receiving.Size)
+	}
 	var held *client.PartnerList
-	bar := env.ProgressInBytes(total, "importing")
-	err = splitFeed(file, func(piece []byte) error {
-		held, err = cli.Answer[client.PartnerList](c.ImportPartnerFile(ctx, country, client.PartnerFile{File: piece}))
-		bar.Add(len(piece))
-		return err
+	bar := env.ProgressInBytes(file.size, "importing")
+	err = splitFeed(file, bar.Add, func(piece []byte) (feed.BucketSet, error) {
+		res, err := c.ImportPartnerFile(ctx, file.country, client.PartnerFile{File: piece})
+		if held, err = cli.Answer[client.PartnerList](res, err); err != nil {
+			return nil, err
+		}
+		// An older node does not say which buckets it wants, and gets all.
+		return base64.StdEncoding.DecodeString(res.Header.Get("X-Vigie-Buckets"))
 	})
 	return held, err
 }
 
-// scanFeed reads a whole file, so that damage is found before anything is sent. It returns the country whose feed the
-// file holds and the bytes of the pieces to send.
-func scanFeed(file io.ReadSeeker) (country string, size int64, err error) {
-	r, err := feed.NewContainerReader(file)
-	if err != nil {
-		return "", 0, hint.Wrap(errors.New("this is no file of 'vigie partner export'"), "Ask the partner for another copy.")
-	}
-	for {
-		t, b, err := r.Next()
-		if errors.Is(err, io.EOF) {
-			break
-		}
-		if err != nil {
-			return "", 0, hint.Wrap(errors.New("the file is damaged or not whole"), "Copy it again, or ask the partner for another one.")
-		}
-		if t == feed.PartCheckpoint {
-			id, _ := feed.CheckpointHead(b)
-			country = string(id.Origin())
-		}
-	}
-	if country == "" {
-		return "", 0, errors.New("the file does not say whose list it holds")
-	}
-	if _, err := file.Seek(0, io.SeekStart); err != nil {
-		return "", 0, err
-	}
-	err = splitFeed(file, func(piece []byte) error {
-		size += int64(len(piece))
-		return nil
-	})
-	if err == nil {
-		_, err = file.Seek(0, io.SeekStart)
-	}
-	return country, size, err
-}
-
-// isAboutOwnFeed reports whether a part concerns the importing country's own feed.
-func isAboutOwnFeed(t feed.PartType) bool { return t == feed.PartVerified || t == feed.PartHeld }
-
-// splitFeed cuts a courier's file into containers of about maxRequestBytes. Each container repeats the table for its
-// buckets and the key for its backfill parts, and a frame stays with its proof.
-func splitFeed(file io.Reader, send func(piece []byte) error) error {
-	r, err := feed.NewContainerReader(file)
-	if err != nil {
-		return err
-	}
-	var (
-		buf        bytes.Buffer
-		w          *feed.ContainerWriter
-		table, key []byte
-		keyed      bool // the open piece has the key
-	)
-	begin := func(t feed.PartType) (err error) {
-		buf.Reset()
-		keyed = isAboutOwnFeed(t)
-		if w, err = feed.NewContainerWriter(&buf); err == nil && t == feed.PartBucket {
-			err = w.Add(feed.PartTable, table)
-		} else if err == nil && keyed {
-			err = w.Add(feed.PartKey, key)
-		}
-		return err
-	}
-	end := func() error {
-		if err := w.Close(); err != nil {
-			return err
-		}
-		w = nil
-		return send(bytes.Clone(buf.Bytes()))
-	}
-	for {
-		t, b, err := r.Next()
-		if errors.Is(err, io.EOF) {
-			break
-		}
-		if err != nil {
-			return err
-		}
-		switch t {
-		case feed.PartTable:
-			table = b
-		case feed.PartKey:
-			key = b
-		}
-		full := t != feed.PartFrameProof && t >= feed.PartFrame && buf.Len()+len(b) > maxRequestBytes
-		if w != nil && (full || isAboutOwnFeed(t) && !keyed) {
-			if err := end(); err != nil {
-				return err
-			}
-		}
-		if w == nil {
-			if err := begin(t); err != nil {
-				return err
-			}
-		}
-		if err := w.Add(t, b); err != nil {
-			return err
-		}
-		keyed = keyed || t == feed.PartKey
-	}
-	if w == nil {
-		return nil
-	}
-	return end()
-}

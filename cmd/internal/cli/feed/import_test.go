@@ -2,6 +2,7 @@ package feed
 
 import (
 	"bytes"
+	"encoding/binary"
 	"errors"
 	"io"
 	"slices"
@@ -9,6 +10,16 @@ import (
 
 	"vigie/watchlist/feed"
 )
+
+// checkpointHead is as much of a checkpoint as says whose it is.
+const checkpointHead = "vigie-feed/1/MLI/partner/SEN/0123456789abcdef\n0\n"
+
+func scanTestFile(t *testing.T, content *bytes.Buffer) *courierFile {
+	t.Helper()
+	file, err := scanFeed(bytes.NewReader(content.Bytes()))
+	must(t, err)
+	return file
+}
 
 // TestSplitFeed: each piece of a long file can be read without the others.
 func TestSplitFeed(t *testing.T) {
@@ -24,6 +35,8 @@ func TestSplitFeed(t *testing.T) {
 		b := []byte{byte(p)}
 		if p == feed.PartBucket || p == feed.PartHeld {
 			b = long
+		} else if p == feed.PartCheckpoint {
+			b = []byte(checkpointHead)
 		}
 		must(t, w.Add(p, b))
 	}
@@ -32,7 +45,7 @@ func TestSplitFeed(t *testing.T) {
 	needs := map[feed.PartType]feed.PartType{feed.PartBucket: feed.PartTable, feed.PartHeld: feed.PartKey}
 	var got []feed.PartType
 	pieces := 0
-	must(t, splitFeed(&file, func(piece []byte) error {
+	must(t, splitFeed(scanTestFile(t, &file), func(int) {}, func(piece []byte) (feed.BucketSet, error) {
 		pieces++
 		r, err := feed.NewContainerReader(bytes.NewReader(piece))
 		must(t, err)
@@ -40,7 +53,7 @@ func TestSplitFeed(t *testing.T) {
 		for {
 			p, b, err := r.Next()
 			if errors.Is(err, io.EOF) {
-				return nil
+				return nil, nil
 			}
 			must(t, err)
 			if has[p] = true; needs[p] != 0 && !has[needs[p]] {
@@ -52,7 +65,45 @@ func TestSplitFeed(t *testing.T) {
 			got = append(got, p)
 		}
 	}))
-	if !slices.Equal(got, types) || pieces != 4 {
+	if !slices.Equal(got, types) || pieces != 5 {
 		t.Errorf("%d pieces have the parts %v, want %v", pieces, got, types)
+	}
+}
+
+func TestOnlyWantedBucketsAreSent(t *testing.T) {
+	var file bytes.Buffer
+	w, err := feed.NewContainerWriter(&file)
+	must(t, err)
+	must(t, w.Add(feed.PartCheckpoint, []byte(checkpointHead)))
+	must(t, w.Add(feed.PartTable, []byte("table")))
+	for _, bucket := range []uint64{0, 7, 8, 4095} {
+		box := append([]byte("VIGIEF\x01"), make([]byte, 200)...)
+		binary.BigEndian.PutUint64(box[48:], bucket)
+		must(t, w.Add(feed.PartBucket, box))
+	}
+	must(t, w.Close())
+
+	for _, c := range []struct {
+		wanted feed.BucketSet
+		want   []uint64
+	}{
+		{feed.NewBucketSet(nil), nil},
+		{feed.NewBucketSet([]int{7, 9, 4095}), []uint64{7, 4095}},
+		{nil, []uint64{0, 7, 8, 4095}},
+	} {
+		var sent []uint64
+		must(t, splitFeed(scanTestFile(t, &file), func(int) {}, func(piece []byte) (feed.BucketSet, error) {
+			r, err := feed.NewContainerReader(bytes.NewReader(piece))
+			must(t, err)
+			for _, b, err := r.Next(); err == nil; _, b, err = r.Next() {
+				if head, isBox := feed.ReadBoxHead(b); isBox {
+					sent = append(sent, head.First)
+				}
+			}
+			return c.wanted, nil
+		}))
+		if !slices.Equal(sent, c.want) {
+			t.Errorf("the buckets %v are sent, want %v", sent, c.want)
+		}
 	}
 }
