@@ -17,8 +17,8 @@ import (
 const (
 	// PostName is the name of the edge post.
 	PostName = "kidira"
-	// patience bounds each wait. The last release takes minutes for some work on a long list.
-	patience = 15 * time.Minute
+	// Patience bounds each wait. The last release takes minutes for some work on a long list.
+	Patience = 15 * time.Minute
 )
 
 // Country is Senegal's home with its edge post, and the Gambia as a partner that gets the whole list by courier.
@@ -39,6 +39,9 @@ type Country struct {
 	listed, newcomers []person
 	// spent is the cost of the step that is being measured.
 	spent Cost
+	// quietAt and quietClocks say when the nodes were last found quiet.
+	quietAt     time.Time
+	quietClocks map[int]time.Duration
 	// firstImport and firstList are the costs of filling the home and the post.
 	firstImport, firstList Cost
 }
@@ -85,7 +88,7 @@ func (c *Country) Close() error {
 
 // StartNode runs a cluster of one node without a face engine, whose costs count from now on.
 func (c *Country) StartNode(ctx context.Context, name string, opt clustertest.Options) (*clustertest.Cluster, error) {
-	opt.Binary, opt.Dir, opt.Nodes, opt.ReadyTimeout = c.binary, filepath.Join(c.Dir, name), 1, patience
+	opt.Binary, opt.Dir, opt.Nodes, opt.ReadyTimeout = c.binary, filepath.Join(c.Dir, name), 1, Patience
 	opt.Set = map[string]string{"faces.second.recipe": ""}
 	node, err := clustertest.Start(ctx, opt)
 	if err != nil {
@@ -137,7 +140,7 @@ func (c *Country) JoinPost(ctx context.Context) (err error) {
 
 // awaitPost waits until the post's number of entries is as wanted. Each look costs the post a little, so the pause is as long as may be.
 func (c *Country) awaitPost(ctx context.Context, pause time.Duration, isWanted func(entries int) bool) error {
-	ctx, cancel := context.WithTimeout(ctx, patience)
+	ctx, cancel := context.WithTimeout(ctx, Patience)
 	defer cancel()
 	return eval.Poll(ctx, pause, func() (bool, error) {
 		post, err := c.Post.Status(ctx, 0)
@@ -155,7 +158,7 @@ func (c *Country) call(ctx context.Context, method, path string, in, out any) er
 
 // expect runs a command at a node, and fails unless the output holds a text.
 func (c *Country) expect(ctx context.Context, at *clustertest.Cluster, want string, args ...string) error {
-	out, err := c.Run(ctx, at.Admin.ContextFile, "", append(args, "--timeout", patience.String())...)
+	out, err := c.Run(ctx, at.Admin.ContextFile, "", append(args, "--timeout", Patience.String())...)
 	if err == nil && !strings.Contains(out, want) {
 		return fmt.Errorf("vigie %s does not say %q: %s", strings.Join(args[:2], " "), want, out)
 	}

@@ -171,12 +171,13 @@ func (c *Country) carryUnchanged(ctx context.Context) (Cost, error) {
 		return c.expect(ctx, c.Home, "", "partner", "export", "GMB", fmt.Sprint("week", file))
 	}
 	read := func() error { return c.expect(ctx, c.Courier, "", "partner", "import", fmt.Sprint("week", file)) }
-	for _, step := range []func() error{export, read, export} {
+	for _, step := range []func() error{export, read} {
 		if err := step(); err != nil {
 			return Cost{}, err
 		}
 	}
-	return c.Measure(ctx, read)
+	const runs = 3 // Each export of the long list takes seconds.
+	return c.measureMedianOf(ctx, runs, export, read)
 }
 
 // searchByText returns the cost also if the search was refused for a while.

@@ -5,6 +5,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"maps"
 	"os"
 	"os/exec"
 	"slices"
@@ -37,16 +38,18 @@ const (
 
 // Measure returns what a step costs until no node has been busy for Calm. Commands count if the step runs them with Run.
 func (c *Country) Measure(ctx context.Context, step func() error) (Cost, error) {
-	before, err := c.AwaitQuiet(ctx)
-	if err != nil {
-		return Cost{}, err
+	if !c.isStillQuiet() {
+		if _, err := c.AwaitQuiet(ctx); err != nil {
+			return Cost{}, err
+		}
 	}
-	for pid := range before {
+	for pid := range c.readClocks() {
 		if err := os.WriteFile(fmt.Sprintf("/proc/%d/clear_refs", pid), []byte("5"), 0); err != nil {
 			return Cost{}, fmt.Errorf("reset a node's peak of memory: %w", err)
 		}
 	}
-	c.spent, before = Cost{}, c.readClocks()
+	c.spent = Cost{}
+	before := c.readClocks()
 	stepErr := step()
 	after, err := c.AwaitQuiet(ctx)
 	for pid, used := range after {
@@ -56,9 +59,17 @@ func (c *Country) Measure(ctx context.Context, step func() error) (Cost, error) 
 	return c.spent, errors.Join(stepErr, err)
 }
 
-// measureMedian measures a short step five times, and returns the median. prepare may be nil, and does not count.
+// shortRuns is how often a short step is measured. A garbage collection or a snapshot falls into some runs, and can cost many times the
+// step. The median is that of a run without one, as long as they fall into at most three.
+const shortRuns = 7
+
+// measureMedian measures a short step shortRuns times, and returns the median. prepare may be nil, and does not count.
 func (c *Country) measureMedian(ctx context.Context, prepare, step func() error) (Cost, error) {
-	var costs [5]Cost
+	return c.measureMedianOf(ctx, shortRuns, prepare, step)
+}
+
+func (c *Country) measureMedianOf(ctx context.Context, runs int, prepare, step func() error) (Cost, error) {
+	costs := make([]Cost, runs)
 	for i := range costs {
 		var err error
 		if prepare != nil {
@@ -71,13 +82,13 @@ func (c *Country) measureMedian(ctx context.Context, prepare, step func() error)
 			return Cost{}, err
 		}
 	}
-	slices.SortFunc(costs[:], func(a, b Cost) int { return cmp.Compare(a.Seconds(), b.Seconds()) })
+	slices.SortFunc(costs, func(a, b Cost) int { return cmp.Compare(a.Seconds(), b.Seconds()) })
 	return costs[len(costs)/2], nil
 }
 
 // AwaitQuiet waits until no node has been busy for Calm. It returns their clocks at the end of the last busy glance.
 func (c *Country) AwaitQuiet(ctx context.Context) (map[int]time.Duration, error) {
-	ctx, cancel := context.WithTimeout(ctx, patience)
+	ctx, cancel := context.WithTimeout(ctx, Patience)
 	defer cancel()
 	previous := c.readClocks()
 	lastBusy := previous
@@ -93,7 +104,15 @@ func (c *Country) AwaitQuiet(ctx context.Context) (map[int]time.Duration, error)
 		}
 		previous = now
 	}
+	c.quietAt, c.quietClocks = time.Now(), previous
 	return lastBusy, nil
+}
+
+// isStillQuiet reports whether AwaitQuiet has returned within a glance, and the nodes have had no request since.
+func (c *Country) isStillQuiet() bool {
+	const lessThanARequest = 300 * time.Microsecond
+	isIdle := func(was, now time.Duration) bool { return now-was < lessThanARequest }
+	return time.Since(c.quietAt) < glance && maps.EqualFunc(c.quietClocks, c.readClocks(), isIdle)
 }
 
 // readClocks returns the processor time of each running node, by its process id. /proc would give only hundredths of a second.
@@ -117,7 +136,7 @@ func readPeak(pid int) float64 {
 
 // Run runs a command in the country's folder, with the credentials of a context file. It returns the end of the output.
 func (c *Country) Run(ctx context.Context, contextFile, input string, args ...string) (string, error) {
-	ctx, cancel := context.WithTimeout(ctx, patience)
+	ctx, cancel := context.WithTimeout(ctx, Patience)
 	defer cancel()
 	var out, errs tail
 	cmd := exec.CommandContext(ctx, c.binary, args...)

@@ -54,7 +54,7 @@ func TestWidth(t *testing.T) {
 	}
 	must(t, benchmarks.WriteJSON("../../../../benchmarks/out", "width", report))
 	if len(goals) == len(benchmarks.Goals) && report.Long.Entries >= 100_000 && len(report.Long.Goals) == len(goals) {
-		section := report.Machine.Heading("Results", "make bench-width") + report.FormatGoals()
+		section := "#" + report.Machine.Heading("Results", "make bench-width") + report.FormatGoals() // It is part of a section.
 		must(t, benchmarks.WriteSection("../../../../docs/benchmarks", "width", section))
 	}
 }

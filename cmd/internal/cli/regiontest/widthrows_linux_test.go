@@ -27,7 +27,7 @@ import (
 // TestEveryCommandIsTimedOrHasAReason keeps make bench-width complete. Operations need no row: it sends the sample that
 // TestEveryOperationHasItsRolesAndItsSample demands.
 func TestEveryCommandIsTimedOrHasAReason(t *testing.T) {
-	tree := root.NewCommand(&cli.Env{Getenv: func(string) string { return "" }})
+	tree := newCommandTree()
 	covered := map[*cobra.Command]bool{}
 	for _, line := range slices.Concat(append(slices.Collect(maps.Values(notRun)), listLines(widthScript+stoppedScript))...) {
 		cmd, _, err := tree.Find(parseLine(line).words)
@@ -41,6 +41,10 @@ func TestEveryCommandIsTimedOrHasAReason(t *testing.T) {
 			t.Errorf("%s needs a line in widthScript, or a reason in notRun", cmd.CommandPath())
 		}
 	}
+}
+
+func newCommandTree() *cobra.Command {
+	return root.NewCommand(&cli.Env{Getenv: func(string) string { return "" }})
 }
 
 func listLines(script string) []string {
@@ -181,6 +185,7 @@ func (r *timedRegion) measureOperation(op operation) {
 
 // measureScript runs each chosen line, with a person's password as its input.
 func (r *timedRegion) measureScript(script string) {
+	tree := newCommandTree()
 	for _, text := range listLines(script) {
 		line := parseLine(text)
 		name := "vigie " + strings.TrimPrefix(text, line.who+": ")
@@ -195,6 +200,9 @@ func (r *timedRegion) measureScript(script string) {
 		contextFile, args := r.writeContext(who), r.prepareArguments(who, line.words)
 		if line.who == "courier" {
 			contextFile = r.country.Courier.Admin.ContextFile
+		}
+		if cmd, _, _ := tree.Find(args); cmd.Flag("timeout") != nil {
+			args = append(args, "--timeout", benchmarks.Patience.String())
 		}
 		var output string
 		r.measure(name, func() (err error) {
