@@ -50,7 +50,7 @@ func (n *Node) openFeeds(context.Context) (err error) {
 		return err
 	}
 	n.Upstream.WatchPosts(upstream.PostWatch{Describe: n.describePost, ListContacts: n.Feeds.ListContacts})
-	n.Partners = region.Partners{Registry: n.Registry, Server: n.Feeds, Upstream: n.Upstream}
+	n.Partners = region.Partners{Registry: n.Registry, Listing: &n.Listing, Server: n.Feeds, Upstream: n.Upstream}
 	n.Partners.RegisterMetrics(n.Metrics, n.Cluster.Now)
 	n.Posts = &region.Posts{Registry: n.Registry, Server: n.Feeds, DescribeHome: n.describeChecks}
 	n.Posts.RegisterMetrics(n.Metrics, n.Log)

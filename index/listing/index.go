@@ -22,6 +22,8 @@ type Index struct {
 	// orders has the orders that were asked for. sorting lets one reader at a time bring them up to date, and is taken before mu.
 	orders  map[Order]*sortedRows
 	sorting sync.Mutex
+	// keys is nil until it is asked for.
+	keys *keyTable
 }
 
 // Apply takes over changed entries, in order.
@@ -42,6 +44,7 @@ func (x *Index) Apply(changes []watchlist.Change, index uint64) error {
 			x.link(x.rows[c.ID])
 		}
 		x.noteChange(old, x.rows[c.ID])
+		x.noteKeys(old, x.rows[c.ID])
 	}
 	x.applied = index
 	return nil
@@ -58,7 +61,7 @@ func (x *Index) Rebuild(entries iter.Seq2[*watchlist.Entry, error], index uint64
 	}
 	x.mu.Lock()
 	defer x.mu.Unlock()
-	x.rows, x.applied, x.orders = rows, index, nil
+	x.rows, x.applied, x.orders, x.keys = rows, index, nil, nil
 	x.linked, x.withdrawn = map[watchlist.EntryID][]watchlist.EntryID{}, map[string][]watchlist.EntryID{}
 	for _, r := range rows {
 		x.link(r)

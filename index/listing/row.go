@@ -2,11 +2,12 @@ package listing
 
 import (
 	"cmp"
-	"iter"
+	"hash/maphash"
 	"slices"
 	"sort"
 	"strings"
 	"sync"
+	"sync/atomic"
 	"unique"
 
 	"vigie/watchlist"
@@ -18,22 +19,42 @@ type Kind struct {
 	Origin   watchlist.Origin
 	Status   watchlist.Status
 	Category watchlist.Category
-	// caveats has each caveat with a NUL after it.
-	caveats    string
-	hasObjects bool
+	// caveats and releasableTo are written by joinTexts.
+	caveats, releasableTo string
+	hasObjects            bool
 }
 
-// MakeSample returns an entry that the sharing rules treat like all of the kind.
+// MakeSample returns an entry that the sharing rules treat like all of the kind, but that a partner gets no entry without a person
+// unless it may see the objects.
 func (k Kind) MakeSample() *watchlist.Entry {
-	caveats := strings.Split(k.caveats, "\x00")
-	e := &watchlist.Entry{Origin: k.Origin, Status: k.Status, Category: k.Category, Caveats: caveats[:len(caveats)-1]}
+	e := &watchlist.Entry{
+		Origin: k.Origin, Status: k.Status, Category: k.Category,
+		Caveats: splitTexts[string](k.caveats), ReleasableTo: splitTexts[watchlist.Country](k.releasableTo),
+	}
 	if k.hasObjects {
 		e.Objects = make([]watchlist.Object, 1)
 	}
 	return e
 }
 
-// Row stands for one version of an entry. Only its Forecast changes.
+// joinTexts writes each text with a NUL after it.
+func joinTexts[T ~string](texts []T) string {
+	var joined strings.Builder
+	for _, text := range texts {
+		joined.WriteString(string(text))
+		joined.WriteByte(0)
+	}
+	return joined.String()
+}
+
+func splitTexts[T ~string](joined string) (texts []T) {
+	for text := range strings.SplitSeq(joined, "\x00") {
+		texts = append(texts, T(text))
+	}
+	return texts[:len(texts)-1]
+}
+
+// Row stands for one version of an entry. Only its Forecast and its TakenOff change.
 type Row struct {
 	ID, Person                                watchlist.EntryID
 	Kind                                      unique.Handle[Kind]
@@ -45,6 +66,10 @@ type Row struct {
 	Keys []uint32
 	// Forecast belongs to the one who counts the entries.
 	Forecast Forecast
+	// TakenOff is nil until an import has read the withdrawn entry.
+	TakenOff atomic.Pointer[Digests]
+	// group is a hash of Kind and Making, by which the rows of a Group are sorted together.
+	group uint64
 	// withdrawnAs is joinNameAndCase of a withdrawn entry, and "" for any other.
 	withdrawnAs string
 	// fullName and surname are as in the entry until folding has made a sort key of the first, and has set caseKey.
@@ -57,6 +82,14 @@ type Forecast struct {
 	When                             watchlist.AlertCondition
 	IsFixed, IsDisplaced, IsDiscreet bool
 }
+
+// Digests are what takenoff.Digest has returned under a key.
+type Digests struct {
+	Key    []byte
+	Values []uint64
+}
+
+var groupSeed = maphash.MakeSeed()
 
 // foldKeys waits for the first sorting, which most nodes never see.
 func (r *Row) foldKeys() {
@@ -78,15 +111,13 @@ func (r *Row) Case() string {
 
 // NewRow returns the row of an entry.
 func NewRow(e *watchlist.Entry) *Row {
-	var caveats strings.Builder
-	for _, caveat := range e.Caveats {
-		caveats.WriteString(caveat + "\x00")
-	}
+	kind := Kind{e.Origin, e.Status, e.Category, joinTexts(e.Caveats), joinTexts(e.ReleasableTo), len(e.Objects) > 0}
 	r := &Row{
-		ID: e.ID, Person: e.Person, Kind: unique.Make(Kind{e.Origin, e.Status, e.Category, caveats.String(), len(e.Objects) > 0}),
+		ID: e.ID, Person: e.Person, Kind: unique.Make(kind),
 		Making: unique.Make(edition.DescribeMaking(e)), LegalBasis: e.LegalBasis, CaseReference: e.CaseReference,
 		ReviewBy: e.ReviewBy, ExpiresAt: e.ExpiresAt, CreatedAt: e.CreatedAt, UpdatedAt: e.UpdatedAt, Extensions: len(e.Extensions),
 	}
+	r.group = maphash.Comparable(groupSeed, r.Kind) ^ maphash.Comparable(groupSeed, r.Making)
 	if len(e.Names) > 0 {
 		r.fullName, r.surname = e.Names[0].Full, e.Names[0].Surname
 	}
@@ -128,6 +159,12 @@ const (
 	ByUpdate Order = "updated_at"
 )
 
+// The orders that keep the rows of a Group together.
+const (
+	byGroupAndEnd   Order = "group, end"
+	byGroupAndBasis Order = "group, basis, creation"
+)
+
 // Compare orders two rows. Those with the same value go by their ids.
 func (o Order) Compare(a, b *Row) int {
 	order := 0
@@ -142,8 +179,15 @@ func (o Order) Compare(a, b *Row) int {
 		order = cmp.Compare(a.ExpiresAt, b.ExpiresAt)
 	case ByUpdate:
 		order = cmp.Compare(a.UpdatedAt, b.UpdatedAt)
+	case byGroupAndEnd:
+		order = cmp.Or(cmp.Compare(a.group, b.group), cmp.Compare(a.ExpiresAt, b.ExpiresAt))
+	case byGroupAndBasis:
+		order = cmp.Or(cmp.Compare(a.group, b.group), strings.Compare(a.LegalBasis, b.LegalBasis), cmp.Compare(a.CreatedAt, b.CreatedAt))
 	}
-	return cmp.Or(order, cmp.Compare(a.ID, b.ID))
+	if order != 0 {
+		return order
+	}
+	return strings.Compare(string(a.ID), string(b.ID))
 }
 
 // Update returns a copy of sorted rows, without the rows gone and with the rows added. A row may be in both, and is then left out.
@@ -154,14 +198,20 @@ func (o Order) Update(sorted, gone, added []*Row) []*Row {
 			isGone[r] = true
 		}
 	}
+	changed := slices.DeleteFunc(slices.Concat(gone, added), func(r *Row) bool { return r == nil })
+	slices.SortFunc(changed, o.Compare)
 	out := make([]*Row, 0, len(sorted)+len(added))
-	for _, r := range slices.SortedFunc(slices.Values(added), o.Compare) {
+	for _, r := range changed {
 		at, _ := slices.BinarySearchFunc(sorted, r, o.Compare)
-		out = append(out, sorted[:at]...)
-		out = append(out, r)
-		sorted = sorted[at:]
+		out, sorted = append(out, sorted[:at]...), sorted[at:]
+		if len(sorted) > 0 && sorted[0] == r {
+			sorted = sorted[1:]
+		}
+		if !isGone[r] {
+			out = append(out, r)
+		}
 	}
-	return slices.DeleteFunc(append(out, sorted...), func(r *Row) bool { return isGone[r] })
+	return append(out, sorted...)
 }
 
 // FindByName returns the rows of a full name, among rows in the order ByName.
@@ -228,24 +278,4 @@ func ListIDs(rows []*Row) []watchlist.EntryID {
 		ids[i] = r.ID
 	}
 	return ids
-}
-
-// SplitRuns yields runs of rows that have the same kind, making, end and legal basis. An import leaves long ones, so whoever asks only
-// about those fields can ask once for each run.
-func SplitRuns(rows []*Row) iter.Seq[[]*Row] {
-	return func(yield func([]*Row) bool) {
-		for rest := rows; len(rest) > 0; {
-			first, n := rest[0], 1
-			for ; n < len(rest); n++ {
-				r := rest[n]
-				if r.Kind != first.Kind || r.Making != first.Making || r.ExpiresAt != first.ExpiresAt || r.LegalBasis != first.LegalBasis {
-					break
-				}
-			}
-			if !yield(rest[:n]) {
-				return
-			}
-			rest = rest[n:]
-		}
-	}
 }

@@ -14,6 +14,7 @@ func TestSampleHasWhatTheSharingRulesRead(t *testing.T) {
 		e.Caveats = caveats
 		sample := NewRow(e).Kind.Value().MakeSample()
 		isSame := sample.Origin == e.Origin && sample.Status == e.Status && sample.Category == e.Category
+		isSame = isSame && len(e.ReleasableTo) > 0 && slices.Equal(sample.ReleasableTo, e.ReleasableTo)
 		if !isSame || !slices.Equal(sample.Caveats, caveats) || len(sample.Objects) == 0 {
 			t.Errorf("with the caveats %q: %+v", caveats, sample)
 		}

@@ -54,9 +54,7 @@ func (s *Imports) HasSettingsOf(batch watchlist.BatchID) (bool, error) {
 // newer entry stands, even an acquittal, so an undo leaves the older one withdrawn.
 func (s *Imports) ListSuperseded(ctx context.Context, batch watchlist.BatchID) ([]watchlist.EntryID, error) {
 	var withdrawn, newer []*watchlist.Entry
-	rows := s.Listing.ListRows(listing.ByID)
-	isNotWithdrawn := func(r *listing.Row) bool { return r.Kind.Value().Status != watchlist.StatusWithdrawn }
-	for e, err := range s.EachEntry(ctx, slices.DeleteFunc(slices.Clone(rows), isNotWithdrawn)) {
+	for e, err := range s.EachEntry(ctx, listing.PickRows(s.Listing.ListGroups(), pickWithdrawn)) {
 		if err != nil {
 			return nil, err
 		}
@@ -72,8 +70,10 @@ func (s *Imports) ListSuperseded(ctx context.Context, batch watchlist.BatchID) (
 		return nil, nil
 	}
 	first := slices.MinFunc(withdrawn, func(a, b *watchlist.Entry) int { return cmp.Compare(a.UpdatedAt, b.UpdatedAt) })
-	isOlder := func(r *listing.Row) bool { return r.CreatedAt <= first.UpdatedAt }
-	for e, err := range s.EachEntry(ctx, slices.DeleteFunc(s.ListOwnRows(first.Origin), isOlder)) {
+	pickNewer := func(g listing.Group) []*listing.Row {
+		return slices.DeleteFunc(slices.Clone(g), func(r *listing.Row) bool { return r.CreatedAt <= first.UpdatedAt })
+	}
+	for e, err := range s.EachEntry(ctx, listing.PickRows(s.ListOwnGroups(first.Origin), pickNewer)) {
 		if err != nil {
 			return nil, err
 		}

@@ -21,16 +21,9 @@ type OwnList struct {
 	TakenOff *takenoff.Index
 }
 
-// ListOwnRows returns the rows of a service's entries, by id.
-func (s *Imports) ListOwnRows(origin watchlist.Origin) []*listing.Row {
-	all := s.Listing.ListRows(listing.ByID)
-	own := make([]*listing.Row, 0, len(all))
-	for run := range listing.SplitRuns(all) {
-		if SameOwner(s.Cluster, run[0].Kind.Value().Origin, origin) {
-			own = append(own, run...)
-		}
-	}
-	return own
+// ListOwnGroups returns the rows of a service's entries.
+func (s *Imports) ListOwnGroups(origin watchlist.Origin) []listing.Group {
+	return slices.DeleteFunc(s.Listing.ListGroups(), func(g listing.Group) bool { return !SameOwner(s.Cluster, g.Kind().Origin, origin) })
 }
 
 // readPage is how many entries are held in memory at once.
@@ -54,31 +47,31 @@ func (s *Imports) EachEntry(ctx context.Context, rows []*listing.Row) iter.Seq2[
 	}
 }
 
-// CountLists counts the entries that have not ended in each office's list, among some rows.
-func (s *Imports) CountLists(rows []*listing.Row) map[string]int {
+// CountLists counts the entries that have not ended in each of a service's office lists.
+func (s *Imports) CountLists(origin watchlist.Origin) map[string]int {
 	now, sizes := s.Cluster.Now().UnixMilli(), map[string]int{}
-	for run := range listing.SplitRuns(rows) {
-		if source := run[0].Making.Value().Source; source.Format == watchlist.SourceOffice && !run[0].Ended(now) {
-			sizes[source.ID] += len(run)
+	for _, g := range s.ListOwnGroups(origin) {
+		if source, live := g[0].Making.Value().Source, g.SkipEnded(now); source.Format == watchlist.SourceOffice && len(live) > 0 {
+			sizes[source.ID] += len(live)
 		}
 	}
 	return sizes
 }
 
-// sift summarises the entries of those rows that a sieve takes or that isNeeded accepts, and returns them by id.
+// sift summarises the entries of the needed rows, and those of a service that a sieve takes. It returns them by id.
 func (s *Imports) sift(
-	ctx context.Context, rows []*listing.Row, sieve *edition.Sieve, isNeeded func(*listing.Row) bool,
+	ctx context.Context, origin watchlist.Origin, sieve *edition.Sieve, needed []*listing.Row,
 	summarise func(*watchlist.Entry) ([]*edition.Stored, error),
 ) (all []*edition.Stored, _ error) {
-	now := s.Cluster.Now().UnixMilli()
-	isTaken := make([]bool, len(rows))
-	for left := len(rows); ; {
-		var taken []*listing.Row
-		for i, r := range rows {
-			if !isTaken[i] && (isNeeded(r) || !r.Ended(now) && sieve.Takes(r.Making, r.Keys)) {
-				taken, isTaken[i] = append(taken, r), true
-			}
-		}
+	picker := rowPicker{
+		listing: s.Listing, groups: s.ListOwnGroups(origin), sieve: sieve, now: s.Cluster.Now().UnixMilli(),
+		isOwn: func(r *listing.Row) bool { return SameOwner(s.Cluster, r.Kind.Value().Origin, origin) }, isTaken: map[watchlist.EntryID]bool{},
+	}
+	for _, r := range needed {
+		picker.take(r)
+	}
+	for {
+		taken, isAll := picker.pickMore()
 		known := len(all)
 		for e, err := range s.EachEntry(ctx, taken) {
 			if err != nil {
@@ -90,80 +83,69 @@ func (s *Imports) sift(
 			}
 			all = append(all, stored...)
 		}
-		if left -= len(taken); left == 0 || !sieve.Learn(all[known:]) {
+		if isAll || !sieve.Learn(all[known:]) {
 			slices.SortStableFunc(all, func(a, b *edition.Stored) int { return cmp.Compare(a.ID, b.ID) })
 			return all, nil
 		}
 	}
 }
 
-// LoadOwnList reads those of a service's rows that a sieve takes, and who was taken off, for a file of the given list.
+// LoadOwnList reads those of a service's entries that a sieve takes, and who was taken off, for a file of the given list.
 func (s *Imports) LoadOwnList(
-	ctx context.Context, origin watchlist.Origin, rows []*listing.Row, list watchlist.Source, sieve *edition.Sieve,
+	ctx context.Context, origin watchlist.Origin, list watchlist.Source, sieve *edition.Sieve,
 ) (own OwnList, _ error) {
-	allParts, errParts := registry.MergedParts.List(s.Registry)
-	allSent, errSent := registry.SentVersions.List(s.Registry)
-	if err := cmp.Or(errParts, errSent); err != nil {
+	allParts, err := registry.MergedParts.List(s.Registry)
+	if err != nil {
 		return own, err
 	}
-	parts, hasSent := map[watchlist.EntryID][]watchlist.MergedPart{}, map[watchlist.EntryID]bool{}
+	parts := map[watchlist.EntryID][]watchlist.MergedPart{}
+	var merged, withdrawn []*listing.Row
 	for _, p := range allParts {
 		parts[p.Into] = append(parts[p.Into], p)
+		if r := s.Listing.FindRow(p.Into); r != nil {
+			merged = append(merged, r)
+		}
 	}
-	for _, sent := range allSent {
-		hasSent[sent.Item] = true
-	}
-	isNeeded := func(r *listing.Row) bool {
-		return r.Kind.Value().Status == watchlist.StatusWithdrawn || len(parts[r.ID]) > 0
-	}
-	var withdrawn []*watchlist.Entry
 	now := s.Cluster.Now().UnixMilli()
 	summarise := func(e *watchlist.Entry) (stored []*edition.Stored, err error) {
 		if e.Status == watchlist.StatusWithdrawn {
-			withdrawn = append(withdrawn, e)
+			withdrawn = append(withdrawn, listing.NewRow(e)) // The listing may not know yet.
 		}
 		if e.Ended(now) {
 			return nil, nil
 		}
 		stored = edition.Summarise(e, parts[e.ID])
 		// With any history, a row that repeats the entry may still change what the list is known to have sent.
-		if e.Revision == 1 && stored[0].Batch != "" && e.Person == "" && e.Source == list && !hasSent[e.ID] {
-			stored[0].Digest = listfile.DigestEntry(e)
+		if e.Revision == 1 && stored[0].Batch != "" && e.Person == "" && e.Source == list {
+			sent, err := registry.SentVersions.ListOf(s.Registry, e.ID)
+			if err != nil {
+				return nil, err
+			}
+			if len(sent) == 0 {
+				stored[0].Digest = listfile.DigestEntry(e)
+			}
 		}
 		stored[0].Former, err = s.listFormer(e, list)
 		return stored, err
 	}
-	var err error
-	if own.Live, err = s.sift(ctx, rows, sieve, isNeeded, summarise); err != nil {
+	if own.Live, err = s.sift(ctx, origin, sieve, merged, summarise); err != nil {
 		return own, err
 	}
-	// The digests are read after the entries, so that an erasure in between hides nobody.
-	erased, key, err := s.Registry.TakenOff()
-	if err != nil {
-		return own, err
+	// Who was taken off is read after the others, so that a withdrawal in between hides nobody.
+	for _, g := range s.ListOwnGroups(origin) {
+		withdrawn = append(withdrawn, pickWithdrawn(g)...)
 	}
-	own.TakenOff = takenoff.NewIndex(key, origin, list)
-	for _, x := range erased {
-		own.TakenOff.Add(x.Entry, x.Digests)
-	}
-	for _, e := range withdrawn {
-		history, err := s.Registry.EntryChanges(e.ID)
-		if err != nil {
-			return own, err
-		}
-		own.TakenOff.Add(e.ID, takenoff.Digest(key, e, history, parts[e.ID]))
-	}
-	return own, nil
+	own.TakenOff, err = s.loadTakenOff(ctx, origin, list, withdrawn, parts)
+	return own, err
 }
 
 // ProposeList returns the one of a service's lists that has a file's persons, or a new one; see edition.ProposeList.
 func (s *Imports) ProposeList(
 	ctx context.Context, origin watchlist.Origin, persons []listfile.Identity, stem string,
 ) (listfile.Proposal, error) {
-	rows := s.ListOwnRows(origin)
-	live, err := s.sift(ctx, rows, edition.NewSieve(persons, "", true), func(*listing.Row) bool { return false },
+	live, err := s.sift(ctx, origin, edition.NewSieve(persons, "", true), nil,
 		func(e *watchlist.Entry) ([]*edition.Stored, error) { return edition.Summarise(e, nil), nil })
-	return edition.ProposeList(persons, live, s.CountLists(rows), stem), err
+	return edition.ProposeList(persons, live, s.CountLists(origin), stem), err
 }
 
 // listFormer returns the earlier identities of an office's entry that was corrected, if its list is the given one or has no name.

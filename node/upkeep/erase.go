@@ -112,7 +112,7 @@ func listEnded(reg *registry.Store, by int64) (out command.Erase, own int, err e
 		return out, 0, fmt.Errorf("reading the cluster's origin: %w", err)
 	}
 	read := 0
-	for e, err := range reg.Each() {
+	for e, err := range reg.EachOutline() {
 		if err != nil {
 			return out, 0, err
 		}

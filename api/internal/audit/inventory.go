@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"errors"
+	"sort"
 	"strings"
 	"time"
 
@@ -46,7 +47,8 @@ func (h *Inventory) countEntries(v access.Visibility, out *client.Inventory) {
 	const year = 365 * 24 * time.Hour
 	own := h.Node.Cluster.Origin()
 	now, bases := h.Access.Now().UnixMilli(), map[string]int{}
-	for run := range listing.SplitRuns(h.Node.Listing.ListRows(listing.ByID)) {
+	getAge := func(r *listing.Row) int { return max(int((now-r.CreatedAt)/year.Milliseconds()), 0) }
+	for run := range h.Node.Listing.EachBasis() {
 		sample := run[0].Kind.Value().MakeSample()
 		if sample.Origin.Country != own.Country {
 			continue
@@ -56,12 +58,14 @@ func (h *Inventory) countEntries(v access.Visibility, out *client.Inventory) {
 			basis = strings.TrimSpace(run[0].LegalBasis)
 		}
 		bases[basis] += len(run)
-		for _, r := range run {
-			age := max(int((now-r.CreatedAt)/year.Milliseconds()), 0)
+		for len(run) > 0 {
+			age := getAge(run[0])
+			count := sort.Search(len(run), func(i int) bool { return getAge(run[i]) < age })
 			for len(out.ByAge) <= age {
 				out.ByAge = append(out.ByAge, 0)
 			}
-			out.ByAge[age]++
+			out.ByAge[age] += count
+			run = run[count:]
 		}
 	}
 	for basis, count := range bases {

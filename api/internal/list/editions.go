@@ -47,15 +47,14 @@ func (h *Importer) recognise(
 	out.Stale = h.CatchUp(ctx) != nil
 	name = listfile.NameList(name)
 	owner, list := h.Access.Owner(c), watchlist.Source{Format: watchlist.SourceOffice, ID: name}
-	rows := h.Node.Imports.ListOwnRows(owner)
-	own, err := h.Node.Imports.LoadOwnList(ctx, owner, rows, list, edition.NewSieve(persons, name, isExcerpt))
+	own, err := h.Node.Imports.LoadOwnList(ctx, owner, list, edition.NewSieve(persons, name, isExcerpt))
 	if err != nil {
 		return out, err
 	}
 	if err := h.markLostSources(own.Live); err != nil {
 		return out, err
 	}
-	names := h.Node.Imports.CountLists(rows)
+	names := h.Node.Imports.CountLists(owner)
 	for _, s := range own.Live {
 		if s.IsPart && s.Source.Format == watchlist.SourceOffice {
 			names[s.Source.ID]++

@@ -270,8 +270,12 @@ func (h *Importer) linkImported(ctx context.Context, read *listfile.List) ([]cli
 		return nil, err
 	}
 	c := request.CallOf(ctx)
-	isOther := func(r *listing.Row) bool { return !isFromSource(r, read.SourceFormat()) }
-	rows := slices.DeleteFunc(h.Node.Imports.ListOwnRows(h.Access.Owner(c)), isOther)
+	rows := listing.PickRows(h.Node.Imports.ListOwnGroups(h.Access.Owner(c)), func(g listing.Group) []*listing.Row {
+		if !isFromSource(g[0], read.SourceFormat()) {
+			return nil
+		}
+		return g
+	})
 	var earlier []listfile.Imported
 	names := map[watchlist.EntryID]string{}
 	for e, err := range h.Node.Imports.EachEntry(ctx, rows) {

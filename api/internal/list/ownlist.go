@@ -17,7 +17,7 @@ func (h *Importer) recogniseForeign(ctx context.Context, persons []listfile.Iden
 	c := request.CallOf(ctx)
 	out.Stale = h.CatchUp(ctx) != nil
 	owner, list := h.Access.Owner(c), watchlist.Source{Format: format}
-	own, err := h.Node.Imports.LoadOwnList(ctx, owner, h.Node.Imports.ListOwnRows(owner), list, edition.NewSieve(nil, "", true))
+	own, err := h.Node.Imports.LoadOwnList(ctx, owner, list, edition.NewSieve(nil, "", true))
 	if err != nil {
 		return out, err
 	}

@@ -8,6 +8,7 @@ import (
 
 	"vigie/api/internal/access"
 	"vigie/cluster/registry"
+	"vigie/index/listing"
 	"vigie/matcher"
 	"vigie/watchlist"
 	"vigie/watchlist/sharing"
@@ -79,13 +80,8 @@ func (c *itemComparison) countAll(ctx context.Context) error {
 }
 
 func (c *itemComparison) compareUnwritten(ctx context.Context, isWritten map[watchlist.EntryID]bool) error {
-	for e, err := range c.Access.Node.Registry.EachEntry(ctx, c.isActive) {
-		if err != nil {
-			return err
-		}
-		if !isWritten[e.ID] {
-			c.compareEntries(registry.ChangePair[watchlist.Entry]{Before: e, After: e})
-		}
+	if err := c.compareUnwrittenEntries(ctx, isWritten); err != nil {
+		return err
 	}
 	for after := watchlist.ReportID(""); ctx.Err() == nil; {
 		page, next, err := c.Node.Registry.Reports(after, itemsPerPage, c.isInForce)
@@ -100,6 +96,29 @@ func (c *itemComparison) compareUnwritten(ctx context.Context, isWritten map[wat
 		after = next
 	}
 	return ctx.Err()
+}
+
+// compareUnwrittenEntries reads the entries only if the search rules change.
+func (c *itemComparison) compareUnwrittenEntries(ctx context.Context, isWritten map[watchlist.EntryID]bool) error {
+	for like, err := range c.Node.Listing.EachSample(c.now, c.Node.Registry.FindEntry) {
+		if err := cmp.Or(err, ctx.Err()); err != nil {
+			return err
+		}
+		ids := slices.DeleteFunc(listing.ListIDs(like.Rows), func(id watchlist.EntryID) bool { return isWritten[id] })
+		c.compareSharing(ids, like.Entry, like.Entry)
+	}
+	if c.forecastBefore == nil {
+		return nil
+	}
+	for e, err := range c.Node.Registry.EachEntry(ctx, c.isActive) {
+		if err != nil {
+			return err
+		}
+		if !isWritten[e.ID] {
+			c.compareForecasts(e)
+		}
+	}
+	return nil
 }
 
 func (c *itemComparison) isActive(e *watchlist.Entry) bool {
@@ -138,11 +157,16 @@ func (c *itemComparison) compareEntries(e registry.ChangePair[watchlist.Entry]) 
 	if lifecycle.Contradicts(e.After, e.Before) {
 		c.countItem(corrected, id, "")
 	}
-	for _, to := range c.recipients {
-		c.compareViews(id, to, sharing.Decide(&c.set.Before.Policy, to, e.Before), sharing.Decide(&c.set.After.Policy, to, e.After))
-	}
+	c.compareSharing([]watchlist.EntryID{id}, e.Before, e.After)
 	if c.forecastBefore != nil {
 		c.compareForecasts(e.After)
+	}
+}
+
+// compareSharing counts what the recipients lose of some entries that are all shared like the given one.
+func (c *itemComparison) compareSharing(ids []watchlist.EntryID, before, after *watchlist.Entry) {
+	for _, to := range c.recipients {
+		c.compareViews(ids, to, sharing.Decide(&c.set.Before.Policy, to, before), sharing.Decide(&c.set.After.Policy, to, after))
 	}
 }
 
@@ -153,20 +177,22 @@ func (c *itemComparison) compareReports(r registry.ChangePair[watchlist.Reported
 	}
 	for _, to := range c.recipients {
 		before, after := sharing.DecideReport(&c.set.Before.Policy, to, r.Before), sharing.DecideReport(&c.set.After.Policy, to, r.After)
-		c.compareViews(id, to, before, after)
+		c.compareViews([]watchlist.EntryID{id}, to, before, after)
 	}
 }
 
-func (c *itemComparison) compareViews(id watchlist.EntryID, to sharing.Recipient, before, after sharing.View) {
+func (c *itemComparison) compareViews(ids []watchlist.EntryID, to sharing.Recipient, before, after sharing.View) {
 	if to.Kind == sharing.Partner && !slices.Contains(c.set.After.Partners, to.Country) {
 		after = sharing.View{} // The list is taken back from a former partner.
 	}
 	switch {
 	case before.Groups&^after.Groups == 0:
 	case to.Kind == sharing.Partner && !after.Shared():
-		c.countItem(unshared, id, to.Country)
+		for _, id := range ids {
+			c.countItem(unshared, id, to.Country)
+		}
 	default: // Another service's officers still get the lead.
-		c.count(narrowed, cmp.Or(to.Authority, string(to.Country)), 1)
+		c.count(narrowed, cmp.Or(to.Authority, string(to.Country)), len(ids))
 	}
 }
 

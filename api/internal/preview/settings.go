@@ -53,8 +53,14 @@ func (e *Estimator) countForecasts(ctx context.Context, t *tally, before, after 
 	if before == after {
 		return nil
 	}
-	forecastBefore := e.Node.Matcher.ForecastAlerts()
-	forecastAfter := e.Node.Matcher.ForecastAlertsUnder(func(c *matcher.Config) { node.SetRates(c, &after) })
+	rules := e.Node.ReadRules()
+	forecastUnder := func(rates config.Match) func(*watchlist.Entry) watchlist.AlertForecast {
+		return e.Node.Matcher.ForecastAlertsUnder(func(c *matcher.Config) {
+			node.SetRates(c, &rates)
+			c.Rules = func() watchlist.SearchRules { return rules } // Otherwise they are read again for each entry.
+		})
+	}
+	forecastBefore, forecastAfter := forecastUnder(before), forecastUnder(after)
 	isActive := func(entry *watchlist.Entry) bool { return entry.EffectiveStatus(t.now) == watchlist.StatusActive }
 	for entry, err := range e.Node.Registry.EachEntry(ctx, isActive) {
 		if err != nil {

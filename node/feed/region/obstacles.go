@@ -321,23 +321,23 @@ func (a Partners) checkSharing(o *obstacles, f *PartnerSending) error {
 	return a.checkEntries(o, &policy.Policy)
 }
 
-// checkEntries reads the list up to the first entry that the partner may see, or would see with a grant. If there is
+// checkEntries looks for an entry that the partner may see, or would see with a grant. If there is
 // none, it says what holds the entries back.
 func (a Partners) checkEntries(o *obstacles, policy *sharing.Policy) error {
 	to, now := sharing.Recipient{Kind: sharing.Partner, Country: o.partner}, o.now.UnixMilli()
 	withheld := map[sharing.Code]int{}
-	for e, err := range a.Registry.Each() {
+	for like, err := range a.Listing.EachSample(now, a.Registry.FindEntry) {
 		if err != nil {
 			return err
 		}
-		if e.Origin.Country != policy.Owner || e.EffectiveStatus(now) != watchlist.StatusActive {
+		if like.Entry.Origin.Country != policy.Owner {
 			continue
 		}
-		view := sharing.Decide(policy, to, e)
+		view := sharing.Decide(policy, to, like.Entry)
 		if view.Shared() || view.Code == sharing.CodeNoGrant {
 			return nil
 		}
-		withheld[view.Code]++
+		withheld[view.Code] += len(like.Rows)
 	}
 	if len(withheld) == 0 {
 		o.add("no_entry")

@@ -12,6 +12,7 @@ import (
 
 	"vigie/cluster/received"
 	"vigie/cluster/registry"
+	"vigie/index/listing"
 	"vigie/node/feed/feedserve"
 	"vigie/node/feed/upstream"
 	"vigie/watchlist"
@@ -27,6 +28,7 @@ const certificateLife = 2 * 365 * 24 * time.Hour
 // generates the keys that partner commands carry.
 type Partners struct {
 	Registry *registry.Store
+	Listing  *listing.Index
 	Server   *feedserve.Server
 	Upstream *upstream.Service
 }

@@ -2,6 +2,8 @@ package edition
 
 import (
 	"hash/maphash"
+	"iter"
+	"maps"
 	"math"
 	"strings"
 	"unique"
@@ -60,16 +62,13 @@ func hashKeys(id *listfile.Identity) []uint32 {
 	return keys
 }
 
-// keyBits is the size of a Sieve's table of keys. Keys that collide only let some more entries through.
-const keyBits = 1 << 20
-
 // Sieve picks the entries that can bear on a file, so that a short file costs little on a long list. Show it all entries with Takes,
 // read those that it takes, and tell it of them with Learn. Repeat that with the rest for as long as Learn says.
 type Sieve struct {
 	persons   []listfile.Identity
 	source    watchlist.Source
 	isExcerpt bool
-	keys      []uint64
+	keys      map[uint32]bool
 	// room has how many more entries are needed of each group of which the file may have a person.
 	room map[group]int
 	// refused is the making of the last entry that was not taken. Its neighbours mostly have the same.
@@ -78,24 +77,23 @@ type Sieve struct {
 
 // NewSieve returns a sieve for the arguments of Recognise. For those of ProposeList, name is "" and isExcerpt is true.
 func NewSieve(persons []listfile.Identity, name string, isExcerpt bool) *Sieve {
-	s := &Sieve{persons: persons, isExcerpt: isExcerpt, keys: make([]uint64, keyBits/64), room: map[group]int{}}
+	s := &Sieve{persons: persons, isExcerpt: isExcerpt, keys: make(map[uint32]bool, len(persons)), room: map[group]int{}}
 	s.source = watchlist.Source{Format: watchlist.SourceOffice, ID: name}
 	for i := range persons {
 		for _, key := range hashKeys(&persons[i]) {
-			s.addKey(key)
+			s.keys[key] = true
 		}
 	}
 	return s
 }
 
-func (s *Sieve) hasKey(key uint32) bool { return s.keys[key%keyBits/64]&(1<<(key%64)) != 0 }
-
-func (s *Sieve) addKey(key uint32) { s.keys[key%keyBits/64] |= 1 << (key % 64) }
+// EachKey yields the keys for which Takes takes an entry. Once it has refused one, it takes no other of that making without such a key.
+func (s *Sieve) EachKey() iter.Seq[uint32] { return maps.Keys(s.keys) }
 
 // Takes reports whether an entry that has not ended must be read.
 func (s *Sieve) Takes(making unique.Handle[Making], keys []uint32) bool {
 	for _, key := range keys {
-		if s.hasKey(key) {
+		if s.keys[key] {
 			return true
 		}
 	}
@@ -139,8 +137,8 @@ func (s *Sieve) Learn(stored []*Stored) (needsMore bool) {
 	for _, e := range stored {
 		for _, typed := range cases[hashKeys(&listfile.Identity{Name: e.Name})[0]] {
 			key := hashText(strings.Join(cell.Words(e.CaseReference), ""))
-			if !s.hasKey(key) && IsRetyped(typed, e.CaseReference) {
-				s.addKey(key)
+			if !s.keys[key] && IsRetyped(typed, e.CaseReference) {
+				s.keys[key] = true
 				needsMore = true
 			}
 		}
