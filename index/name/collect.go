@@ -234,7 +234,7 @@ func (s *searcher) countCommonest(of mask) (most int) {
 // countLive counts the living names that meet a word of the query, at most most.
 func (s *searcher) countLive(of mask, most int) int {
 	n := 0
-	var marked [][2]uint32
+	marked := make([][2]uint32, 0, commonWord+1)
 	count := func(part int, f uint32) {
 		seqs, _ := s.st.bearers(part, f)
 		for _, seq := range seqs {

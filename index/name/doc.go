@@ -15,8 +15,8 @@
 // same words, whoever bears them. Both come in immutable parts: new names go to a
 // small delta that is scanned, and a goroutine folds the delta and the smaller parts
 // into one, each at least about twice the one after it (the logarithmic method of
-// Bentley and Saxe, 1980). When most of what was written is gone, it makes everything
-// anew of what is alive.
+// Bentley and Saxe, 1980), once the delta is full or has often been scanned. When most of what was written is gone,
+// it makes everything anew of what is alive.
 // Readers load one pointer to an immutable state, so they see each Apply whole
 // and never wait for a writer, a fold or a rebuild.
 //

@@ -5,6 +5,9 @@ import "slices"
 const (
 	// foldAt is how many names the delta may hold before it is folded.
 	foldAt = 1024
+	// scanLimit is how many names of the delta all searches may scan before it is folded, however small it is. A list that is
+	// searched often and written seldom would otherwise pay for its delta in every search.
+	scanLimit = 16 * foldAt
 	// compactAt is how many numbers of entry versions may be spent beyond twice the
 	// living ones. Words and ids of what is gone stay until a compaction drops them:
 	// with this they are never much more than what is alive.
@@ -15,13 +18,22 @@ const (
 func (x *Index) wasted(st *state) bool { return len(st.ids) > 2*len(x.w.current)+x.slack }
 
 // ripe reports whether a fold is due.
-func (st *state) ripe() bool { return len(st.delta) >= foldAt || st.dead > st.size+foldAt }
+func (x *Index) ripe(st *state) bool {
+	return len(st.delta) >= foldAt || st.dead > st.size+foldAt || x.scanned.Load() >= scanLimit
+}
 
-// foldIfNeeded starts a fold when the delta is full or the dead outnumber the
-// living. The caller holds mu.
+// noteScan counts what a search has scanned, and starts a fold if that is due. It never waits: a later search tries again.
+func (x *Index) noteScan(st *state) {
+	if len(st.delta) > 0 && x.scanned.Add(int64(len(st.delta))) >= scanLimit && x.mu.TryLock() {
+		defer x.mu.Unlock()
+		x.foldIfNeeded()
+	}
+}
+
+// foldIfNeeded starts a fold when one is due, or a compaction. The caller holds mu.
 func (x *Index) foldIfNeeded() {
 	st := x.state.Load()
-	if x.folding || x.closed || !st.ripe() && !x.wasted(st) {
+	if x.folding || x.closed || !x.ripe(st) && !x.wasted(st) {
 		return
 	}
 	x.folding = true
@@ -36,7 +48,7 @@ func (x *Index) fold(generation int) {
 		x.mu.Lock()
 		st := x.state.Load()
 		wasted := x.wasted(st)
-		if x.closed || x.generation != generation || !st.ripe() && !wasted {
+		if x.closed || x.generation != generation || !x.ripe(st) && !wasted {
 			x.folding = false
 			x.foldIfNeeded()
 			x.mu.Unlock()
@@ -65,6 +77,7 @@ func (x *Index) fold(generation int) {
 			n.dead -= dropped
 			x.state.Store(&n)
 		}
+		x.scanned.Store(0)
 		x.mu.Unlock()
 	}
 }

@@ -13,6 +13,8 @@ import (
 type Index struct {
 	state   atomic.Pointer[state]
 	applied atomic.Uint64
+	// scanned counts the names of the delta that searches have scanned since the last fold.
+	scanned atomic.Int64
 
 	mu sync.Mutex // guards the writer's side below
 	w  writer

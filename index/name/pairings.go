@@ -10,8 +10,8 @@ import (
 // bounds their memory.
 const commonShare, leastCommon = 2000, 20
 
-// pairings remembers, of one common word of the list, with which words of the first block it may be paired. Most searches ask the same
-// few hundred words against the same thousands. Each word of the block has two bits: isAsked and mayPair.
+// pairings remembers, of one common word of the list, with which words of the lexicon it may be paired. Most searches ask the same
+// few hundred words against the same thousands. Each word has two bits: isAsked and mayPair.
 type pairings []atomic.Uint32
 
 const (
@@ -29,7 +29,8 @@ func (s *state) findPairings(t *names.Token) pairings {
 	first := s.blocks[0]
 	known, ok := first.pairings.Load(s.lexicon[w].Token)
 	if !ok {
-		known, _ = first.pairings.LoadOrStore(s.lexicon[w].Token, make(pairings, first.to/wordsPerCell))
+		// All later blocks together are smaller than the first.
+		known, _ = first.pairings.LoadOrStore(s.lexicon[w].Token, make(pairings, 2*first.to/wordsPerCell))
 	}
 	return known.(pairings)
 }

@@ -74,6 +74,7 @@ func (x *Index) Alike(ctx context.Context, list []watchlist.Name, least float64)
 // find gives the k entries of the highest scores, none below least.
 func (x *Index) find(ctx context.Context, list []watchlist.Name, k int, least float64) ([]watchlist.NameMatch, error) {
 	st := x.state.Load()
+	x.noteScan(st)
 	s := x.newSearcher(st)
 	defer x.release(s)
 	s.best.reset(st, k, least)

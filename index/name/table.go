@@ -39,8 +39,13 @@ func (x *Index) SetTable(t *names.Table) {
 	st.lexicon, st.sketches, st.blocks = lexicon, sketches, slices.Clone(st.blocks)
 	for b := range stale {
 		changed := *st.blocks[b]
-		changed.families, changed.pairings = familiesOf(lexicon, changed.first, changed.to), new(sync.Map)
+		changed.families = familiesOf(lexicon, changed.first, changed.to)
 		st.blocks[b] = &changed
+	}
+	if len(st.blocks) > 0 {
+		first := *st.blocks[0]
+		first.pairings = new(sync.Map)
+		st.blocks[0] = &first
 	}
 	// A fold that is under way has read the old keys.
 	x.generation++

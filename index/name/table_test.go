@@ -128,20 +128,24 @@ func TestPreview(t *testing.T) {
 }
 
 // TestRememberedPairingsFollowTheTable: a common word that was searched before a change meets the spelling that its family has gained.
+// The spelling lies in the first block, or has come after it.
 func TestRememberedPairingsFollowTheTable(t *testing.T) {
-	x, l := newIndex(t), plainList{}
-	list := append(eval.Names(1, 200), "Omar Tchallovic")
-	list = append(list, slices.Repeat([]string{"Omar Diallo"}, leastCommon)...)
-	for i, full := range list {
-		l.put(entryOf(i, full))
-	}
-	if err := x.Rebuild(entriesOf(list), 1); err != nil {
-		t.Fatal(err)
-	}
-	for _, table := range []*names.Table{names.Shipped(), names.InForce(tableChanges()), names.Shipped()} {
-		x.SetTable(table)
-		for range 2 {
-			checkAlike(t, x, l, []watchlist.Name{{Full: "Omar Diallo"}})
+	list := slices.Concat(eval.Names(1, 200), slices.Repeat([]string{"Omar Diallo"}, leastCommon), []string{"Omar Tchallovic"})
+	for _, built := range []int{len(list), len(list) - 1} {
+		x, l := newIndex(t), plainList{}
+		if err := x.Rebuild(entriesOf(list[:built]), 1); err != nil {
+			t.Fatal(err)
+		}
+		for i, full := range list {
+			if l.put(entryOf(i, full)); i >= built {
+				put(t, x, 2, entryOf(i, full))
+			}
+		}
+		for _, table := range []*names.Table{names.Shipped(), names.InForce(tableChanges()), names.Shipped()} {
+			x.SetTable(table)
+			for range 2 {
+				checkAlike(t, x, l, []watchlist.Name{{Full: "Omar Diallo"}})
+			}
 		}
 	}
 }
