@@ -20,6 +20,14 @@ func (g Group) SkipEnded(now int64) []*Row {
 	return g[sort.Search(len(g), func(i int) bool { return !g[i].Ended(now) }):]
 }
 
+// SkipInactive returns the rows of the entries that are watchlist.Entry.Matchable. They are the last of the group.
+func (g Group) SkipInactive(now int64) []*Row {
+	if g.Kind().Status != watchlist.StatusActive {
+		return nil
+	}
+	return g.SkipEnded(now)
+}
+
 // ListGroups returns all rows in their groups, which have no order.
 func (x *Index) ListGroups() (groups []Group) {
 	for run := range splitRuns(x.ListRows(byGroupAndEnd), isOfOneGroup) {
@@ -43,9 +51,9 @@ type Sample struct {
 func (x *Index) EachSample(now int64, find func(watchlist.EntryID) (*watchlist.Entry, error)) iter.Seq2[Sample, error] {
 	return func(yield func(Sample, error) bool) {
 		for _, g := range x.ListGroups() {
-			kind, rows := g.Kind(), g.SkipEnded(now)
+			kind, rows := g.Kind(), g.SkipInactive(now)
 			switch {
-			case kind.Status != watchlist.StatusActive || len(rows) == 0:
+			case len(rows) == 0:
 			case !kind.hasObjects:
 				if !yield(Sample{kind.MakeSample(), rows}, nil) {
 					return

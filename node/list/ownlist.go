@@ -65,7 +65,8 @@ func (s *Imports) sift(
 ) (all []*edition.Stored, _ error) {
 	picker := rowPicker{
 		listing: s.Listing, groups: s.ListOwnGroups(origin), sieve: sieve, now: s.Cluster.Now().UnixMilli(),
-		isOwn: func(r *listing.Row) bool { return SameOwner(s.Cluster, r.Kind.Value().Origin, origin) }, isTaken: map[watchlist.EntryID]bool{},
+		isOwn:   func(r *listing.Row) bool { return SameOwner(s.Cluster, r.Kind.Value().Origin, origin) },
+		isTaken: map[watchlist.EntryID]bool{},
 	}
 	for _, r := range needed {
 		picker.take(r)

@@ -16,6 +16,7 @@ import (
 	"vigie/api/internal/access"
 	"vigie/api/internal/request"
 	"vigie/api/internal/wire"
+	"vigie/index/listing"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 	"vigie/watchlist/stop/lifecycle"
@@ -305,7 +306,11 @@ func (h *Handler) SearchForSubject(ctx context.Context, req gen.SearchForSubject
 	}
 	// Drafts, suspended entries and those that have ended match no traveller, but are held all the same.
 	now := h.Now().UnixMilli()
-	unsearched := h.Node.Registry.EachEntry(ctx, func(e *watchlist.Entry) bool { return !e.Matchable(now) })
+	pickInactive := func(g listing.Group) []*listing.Row { return g[:len(g)-len(g.SkipInactive(now))] }
+	unsearched := func(yield func(*watchlist.Entry, error) bool) {
+		// They are picked after the search, so that an entry that ends meanwhile is not missed.
+		h.Node.Imports.EachEntry(ctx, listing.PickRows(h.Node.Listing.ListGroups(), pickInactive))(yield)
+	}
 	p := &watchlist.Probe{
 		Names: k.Claimant.Names, Birth: k.Claimant.Birth, Documents: k.Claimant.Documents,
 		Purpose: c.Event.Purpose, Reason: c.Event.Reason, Limit: subjectLimit, Besides: unsearched,

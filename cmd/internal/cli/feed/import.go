@@ -79,4 +79,3 @@ func sendFeed(ctx context.Context, env *cli.Env, f *os.File) (*client.PartnerLis
 	})
 	return held, err
 }
-
