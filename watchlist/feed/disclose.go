@@ -149,16 +149,17 @@ func (k Kept) Disclose(e *watchlist.Entry, g sharing.Groups) (Disclosure, error)
 	}
 	d := Disclosure{Leaf: *k.Leaf, Group: g, Body: b[n]}
 	var digests [6][]byte
+	salts, err := deriveShownSalts(k.Seed, k.Leaf.Groups)
+	if err != nil {
+		return Disclosure{}, err
+	}
 	rest := k.Salts
 	for i, one := range sharing.Each() {
-		var salt []byte
-		if k.Leaf.Groups.Has(one) {
-			if salt, err = shownSalt(k.Seed, one); err != nil {
-				return Disclosure{}, err
+		salt := salts[i]
+		if !k.Leaf.Groups.Has(one) {
+			if len(rest) < SaltSize {
+				return Disclosure{}, errors.New("disclose: the salts of this leaf are gone")
 			}
-		} else if len(rest) < SaltSize {
-			return Disclosure{}, errors.New("disclose: the salts of this leaf are gone")
-		} else {
 			salt, rest = rest[:SaltSize], rest[SaltSize:]
 		}
 		digests[i] = digest(one, salt, b[i])

@@ -124,6 +124,7 @@ func (it Item) openPut(c *Change) error {
 	}
 	var digests [6][]byte
 	rest := it.Bodies
+	salts, err := deriveShownSalts(it.Seed, shown)
 	for i, g := range sharing.Each() {
 		if !shown.Has(g) {
 			continue
@@ -131,12 +132,11 @@ func (it Item) openPut(c *Change) error {
 		if len(rest) == 0 {
 			return reject(BadRecord, "not every group is there")
 		}
-		salt, err := shownSalt(it.Seed, g)
 		if err != nil {
 			return reject(Malformed, "seed")
 		}
 		c.Bodies[i], rest = rest[0], rest[1:]
-		digests[i] = digest(g, salt, c.Bodies[i])
+		digests[i] = digest(g, salts[i], c.Bodies[i])
 	}
 	if len(rest) > 0 {
 		return reject(Malformed, "more groups than are shown")

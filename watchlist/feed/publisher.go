@@ -39,9 +39,9 @@ func (p *Publisher) WithBodies(version uint8) *Publisher {
 // the command being applied. An entry whose end has come is withdrawn by the same rule
 // once ended says so; until then it ends on each node by itself.
 func (p *Publisher) Entry(pol *sharing.Policy, e *watchlist.Entry, last *Last, ended bool, index uint64, time int64) (pub Published, ok bool, err error) {
-	v := sharing.Decide(pol, p.to, e)
-	if p.to.Kind == sharing.Post {
-		v = whole(e.Status == watchlist.StatusActive, sharing.Whole)
+	v := whole(e.Status == watchlist.StatusActive, sharing.Whole)
+	if p.to.Kind != sharing.Post {
+		v = sharing.Decide(pol, p.to, e)
 	}
 	if !v.Shared() || ended {
 		return p.tombstone(KindEntry, string(e.ID), e.Revision, last, index, time)
@@ -56,9 +56,9 @@ func (p *Publisher) Entry(pol *sharing.Policy, e *watchlist.Entry, last *Last, e
 
 // Report does the same for a reported document.
 func (p *Publisher) Report(pol *sharing.Policy, r *watchlist.ReportedDocument, last *Last, ended bool, index uint64, time int64) (pub Published, ok bool, err error) {
-	v := sharing.DecideReport(pol, p.to, r)
-	if p.to.Kind == sharing.Post {
-		v = whole(!r.Withdrawn, sharing.Core|sharing.Documents)
+	v := whole(!r.Withdrawn, sharing.Core|sharing.Documents)
+	if p.to.Kind != sharing.Post {
+		v = sharing.DecideReport(pol, p.to, r)
 	}
 	if !v.Shared() || ended {
 		return p.tombstone(KindReport, string(r.ID), r.Revision, last, index, time)

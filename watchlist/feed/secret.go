@@ -6,6 +6,7 @@ import (
 	"crypto/sha256"
 	"errors"
 	"fmt"
+	"hash"
 	"slices"
 
 	"vigie/watchlist/sharing"
@@ -44,42 +45,61 @@ func NewSalts(feed ID, epoch uint64, secret []byte) (*Salts, error) {
 	return &Salts{feed: feed, epoch: epoch, key: key}, err
 }
 
-// derive is HKDF-SHA-256 over the secret; info is a CBOR array that no other
-// derivation shares.
-func (s *Salts) derive(what, record string, revision uint64, number sharing.Groups) ([]byte, error) {
-	info, err := marshal([]any{domain + what, string(s.feed), s.epoch, record, revision, uint8(number)})
-	if err != nil {
-		return nil, err
-	}
-	return hkdf.Expand(sha256.New, s.key, string(info), SaltSize)
+// expandSalt is HKDF-Expand for one salt, which is the start of the first block. Unlike package hkdf it uses mac, which holds the key,
+// again: a leaf has up to seven salts, and setting a key up costs more than using it.
+func expandSalt(mac hash.Hash, info []byte) []byte {
+	mac.Reset()
+	block := append(info, 1)
+	mac.Write(block)
+	return mac.Sum(block[:0])[:SaltSize:SaltSize]
 }
 
 // of gives the salts of one leaf by group: those of the shown groups come from seed,
 // which travels with the leaf; a withheld group has one of its own, which seed does
 // not tell.
 func (s *Salts) of(record string, revision uint64, shown sharing.Groups) (seed []byte, salts [6][]byte, err error) {
-	if seed, err = s.derive("seed", record, revision, shown); err != nil {
+	mac := hmac.New(sha256.New, s.key)
+	// derive is HKDF-SHA-256 over the secret; info is a CBOR array that no other derivation shares.
+	derive := func(what string, number sharing.Groups) ([]byte, error) {
+		info, err := marshal(&derivation{What: what, Feed: s.feed, Epoch: s.epoch, Record: record, Revision: revision, Number: uint8(number)})
+		return expandSalt(mac, info), err
+	}
+	if seed, err = derive(domain+"seed", shown); err != nil {
 		return nil, salts, err
 	}
+	salts, err = deriveShownSalts(seed, shown)
 	for i, g := range sharing.Each() {
-		if shown.Has(g) {
-			salts[i], err = shownSalt(seed, g)
-		} else {
-			salts[i], err = s.derive("salt", record, revision, g)
-		}
-		if err != nil {
-			return nil, salts, err
+		if err == nil && !shown.Has(g) {
+			salts[i], err = derive(domain+"salt", g)
 		}
 	}
-	return seed, salts, nil
+	return seed, salts, err
 }
 
-// shownSalt is the salt of a shown group, HKDF-Expand of the leaf's seed.
-func shownSalt(seed []byte, g sharing.Groups) ([]byte, error) {
+// derivation says for what a seed or a salt is derived from the secret.
+type derivation struct {
+	_        struct{} `cbor:",toarray"`
+	What     string
+	Feed     ID
+	Epoch    uint64
+	Record   string
+	Revision uint64
+	Number   uint8
+}
+
+// deriveShownSalts returns the salts of the shown groups, each HKDF-Expand of the leaf's seed.
+func deriveShownSalts(seed []byte, shown sharing.Groups) (salts [6][]byte, err error) {
 	if len(seed) != SaltSize {
-		return nil, errors.New("bad seed")
+		return salts, errors.New("bad seed")
 	}
-	return hkdf.Expand(sha256.New, seed, domain+"group "+string(rune('0'+groupNumber(g))), SaltSize)
+	mac := hmac.New(sha256.New, seed)
+	for i, g := range sharing.Each() {
+		if shown.Has(g) {
+			info := append(make([]byte, 0, sha256.Size), domain+"group "...)
+			salts[i] = expandSalt(mac, append(info, '0'+byte(i)))
+		}
+	}
+	return salts, nil
 }
 
 // groupNumber is 0 to 5 in the order of sharing.Each.
