@@ -281,8 +281,7 @@ func (v *View) WalkFrom(bucketName, after string) iter.Seq2[Walked, error] {
 				w.Report = new(watchlist.ReportedDocument)
 				*w.Report, err = decodeAs[watchlist.ReportedDocument](b, r)
 			default:
-				w.Entry = new(watchlist.Entry)
-				*w.Entry, err = decodeAs[watchlist.Entry](b, r)
+				w.Entry, err = decodeAs[*watchlist.Entry](b, r)
 			}
 			if !yield(w, err) || err != nil {
 				return

@@ -35,7 +35,7 @@ func (t fileTable) WalkBackward(before []byte) iter.Seq2[[]byte, []byte] {
 
 // table returns the records of a bucket, or nil if the file has not reached the bucket's format.
 func (v *View) table(b bucket) table {
-	stored := v.tx.Bucket([]byte(b.name))
+	stored := v.findBucket(b)
 	if v.overlay != nil {
 		return v.overlay.cover(b, stored)
 	}
@@ -43,6 +43,15 @@ func (v *View) table(b bucket) table {
 		return nil
 	}
 	return fileTable{stored}
+}
+
+// findBucket returns a bucket of the file, or nil. bbolt remembers the buckets of a transaction that writes. One that only reads would
+// look its bucket up again for each record.
+func (v *View) findBucket(b bucket) *bolt.Bucket {
+	if v.lastBucket == nil || v.lastBucketName != b.name || v.tx.Writable() {
+		v.lastBucket, v.lastBucketName = v.tx.Bucket([]byte(b.name)), b.name
+	}
+	return v.lastBucket
 }
 
 // openTable is table for a write. It raises the file's format if the bucket needs that.

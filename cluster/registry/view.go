@@ -27,6 +27,9 @@ type View struct {
 	doubts chan<- struct{} // see Store.Doubts; may be nil
 	// overlay holds the writes of a draft, and is nil in any other view.
 	overlay *overlay
+	// lastBucket and its name belong to findBucket.
+	lastBucket     *bolt.Bucket
+	lastBucketName string
 }
 
 // View takes a view of the present state. The caller must close it.
