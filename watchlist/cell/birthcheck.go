@@ -21,15 +21,16 @@ const newbornDays = 7
 // CheckBirth is the one judge of a birth that was read, from whatever source. A birth that fails would rule a listed person out, so
 // the caller refuses it where somebody can correct it, and otherwise takes the birth for unknown. An unknown birth passes.
 func CheckBirth(b watchlist.Birth, today time.Time) *Error {
-	from := b.From.String()
 	switch {
 	case b.From.IsZero():
 		return nil
 	case b.IsTooOld():
 		return ErrTooOld
-	case from > today.AddDate(0, 0, 1).Format(time.DateOnly): // It may be tomorrow further east.
+	case b.From.Year < today.Year()-1: // Nearly all births end here, without the work of the calendar.
+		return nil
+	case b.From.String() > today.AddDate(0, 0, 1).Format(time.DateOnly): // It may be tomorrow further east.
 		return ErrNotBorn
-	case b.From.Day != 0 && from >= today.AddDate(0, 0, -newbornDays).Format(time.DateOnly):
+	case b.From.Day != 0 && b.From.String() >= today.AddDate(0, 0, -newbornDays).Format(time.DateOnly):
 		return ErrBornToday
 	}
 	return nil

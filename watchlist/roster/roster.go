@@ -148,6 +148,9 @@ func ReadBook(book *sheet.Book, opt Options) (*List, error) {
 			return nil, err
 		}
 	}
+	for _, t := range tables {
+		t.sheet.Rows, t.titles, t.rows = nil, nil, nil // The list's rows keep their table in memory, and need none of this.
+	}
 	for name := range opt.Columns {
 		one := Options{Columns: map[string]Field{name: Unused}}
 		if !slices.ContainsFunc(list.Columns, func(c Column) bool { return one.assigns(&c) }) {

@@ -138,8 +138,8 @@ func readEntryList(file []byte, opt Options) (*List, error) {
 	}
 	mayLackLetters := list.isInPoorEncoding(file)
 	list.Records, err = CheckLines(stopWhenDone(records, opt.Done), &list.Lines, &list.Problems, func(r *Record) []Problem {
-		s := list.StepAt(r.Line)
-		s.Person, s.hasOwnCase = &r.Entry, r.Entry.CaseReference != ""
+		s := list.setPerson(r.Line, &r.Entry)
+		s.hasOwnCase = r.Entry.CaseReference != ""
 		s.stated = list.listStatedFields(s, &opt)
 		if list.exported != nil {
 			list.reviewExportedRow(s)

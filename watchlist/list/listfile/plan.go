@@ -146,10 +146,19 @@ func (l *List) NameLine(line int) string {
 
 // StepAt returns the step of a line, and adds it to the plan if it is not there.
 func (l *List) StepAt(line int) *Step {
+	if at, found := l.findStep(line); found {
+		return l.Plan[at]
+	}
+	return l.setPerson(line, &watchlist.Entry{})
+}
+
+// setPerson is StepAt for a line whose person has been read.
+func (l *List) setPerson(line int, person *watchlist.Entry) *Step {
 	at, found := l.findStep(line)
 	if !found {
-		l.Plan = slices.Insert(l.Plan, at, &Step{Line: line, Person: &watchlist.Entry{}, Outcome: Add})
+		l.Plan = slices.Insert(l.Plan, at, &Step{Line: line, Outcome: Add})
 	}
+	l.Plan[at].Person = person
 	return l.Plan[at]
 }
 

@@ -110,8 +110,8 @@ func (l *List) readEntryRow(row *roster.Row, unused map[roster.Field]bool, revie
 		})
 	}
 	r := v.readRecord(row)
-	s := l.StepAt(row.Line)
-	s.Sheet, s.Cells, s.Person, s.hasOwnCase = row.Sheet, row.Cells, &r.Entry, r.Entry.CaseReference != ""
+	s := l.setPerson(row.Line, &r.Entry)
+	s.Sheet, s.Cells, s.hasOwnCase = row.Sheet, row.Cells, r.Entry.CaseReference != ""
 	if err := review.review(s, row); err != nil {
 		r.Entry.CaseReference = cmp.Or(r.Entry.CaseReference, opt.Set["case_reference"]) // It tells which warrant has ended.
 		return nil, err

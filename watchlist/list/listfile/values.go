@@ -15,6 +15,8 @@ type values struct {
 	texts    func(roster.Field) []roster.Text
 	found    Problems
 	warnings Problems
+	// blank is what the cells of all fields have in common. toCells makes it once.
+	blank field.Cells
 }
 
 func (v *values) addProblem(column string, err *cell.Error) {
@@ -36,7 +38,10 @@ func ReadInstant(text string, dates cell.Dates, end bool) (time.Time, *cell.Erro
 func (v *values) cells(of roster.Field) field.Cells { return v.toCells(v.texts(of)) }
 
 func (v *values) toCells(texts []roster.Text) field.Cells {
-	c := field.Cells{Refuse: v.addProblem, Warn: v.addWarning}
+	if v.blank.Refuse == nil {
+		v.blank = field.Cells{Refuse: v.addProblem, Warn: v.addWarning}
+	}
+	c := v.blank
 	for _, text := range texts {
 		c.Texts = append(c.Texts, field.Text(text))
 	}

@@ -37,11 +37,16 @@ func (x *Index) Add(id watchlist.EntryID, digests []uint64) {
 func (x *Index) IsEmpty() bool { return len(x.entries) == 0 }
 
 // Find returns the withdrawn or erased entry whose person the row may be, or "".
-func (x *Index) Find(row Row) watchlist.EntryID { return x.findMarks(markRow(row)...) }
+func (x *Index) Find(row Row) watchlist.EntryID {
+	if x.IsEmpty() {
+		return ""
+	}
+	return x.findMarks(markRow(row)...)
+}
 
 // HasCase reports whether the row's name was taken off under the row's own case.
 func (x *Index) HasCase(row Row) bool {
-	return row.CaseReference != "" && x.findMarks(markCase(reduceName(row.Name), row.CaseReference)) != ""
+	return !x.IsEmpty() && row.CaseReference != "" && x.findMarks(markCase(reduceName(row.Name), row.CaseReference)) != ""
 }
 
 // IsNewCase reports whether the entry that Find returns surely had another case. Digests tell that only under the same name.
@@ -51,9 +56,6 @@ func (x *Index) IsNewCase(row Row) bool {
 }
 
 func (x *Index) findMarks(marks ...string) watchlist.EntryID {
-	if x.IsEmpty() {
-		return ""
-	}
 	for _, mark := range marks {
 		for _, list := range x.lists {
 			if id := x.entries[digestMark(x.key, x.owner, list, mark)]; id != "" {
