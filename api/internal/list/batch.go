@@ -103,11 +103,14 @@ func writeItems[T any](
 
 // takeChunk returns the first writes that fit one command, at least one, and their ids if the lines came with ids.
 func takeChunk[T any](items []*batchItem[T]) (puts []T, ids []string) {
-	size := 0
-	for i, it := range items {
-		if size += it.size; i > 0 && (size > batchRoom || it.named != items[0].named) {
+	count := 1
+	for size := items[0].size; count < len(items) && items[count].named == items[0].named; count++ {
+		if size += items[count].size; size > batchRoom {
 			break
 		}
+	}
+	puts = make([]T, 0, count)
+	for _, it := range items[:count] {
 		if puts = append(puts, it.put); it.named {
 			ids = append(ids, it.result.Id)
 		}
@@ -128,6 +131,7 @@ func rejectLine(line int, err error) client.ImportResult {
 
 // addResults appends the results of items to a report, and counts the report's outcomes.
 func addResults[T any](r *client.ImportReport, items []*batchItem[T]) {
+	r.Results = slices.Grow(r.Results, len(items))
 	for _, it := range items {
 		r.Results = append(r.Results, it.result)
 	}

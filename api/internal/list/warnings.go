@@ -251,7 +251,7 @@ func warnOfEnd(env *request.Env, pointer string, end int64) []client.Warning {
 			Pointer: pointer, Code: "already_ended",
 			Detail: "the end date has already passed, so no search finds this: correct the date, or check the node's clock",
 		}}
-	case env.Node.Consensus.Stamp().Clock.MayHaveEnded(end):
+	case env.Node.Cluster.Clock.ClockDoubt().MayHaveEnded(end):
 		return []client.Warning{{
 			Pointer: pointer, Code: "may_have_expired",
 			Detail: "the end date has passed by the node's clock, which is in doubt: check the date and the clock",

@@ -31,9 +31,10 @@ func (rec *Recorder) Record(ctx context.Context, c *Call, outcome string) error 
 	}
 	e := c.Event
 	e.Outcome = outcome
-	for _, id := range e.Named {
-		if !slices.Contains(e.Entries, id) {
-			e.Entries = append(slices.Clip(e.Entries), id)
+	e.Entries = slices.Clip(e.Entries)
+	for _, id := range e.Named { // It has no id twice.
+		if !slices.Contains(c.Event.Entries, id) {
+			e.Entries = append(e.Entries, id)
 		}
 	}
 	if e.Principal == "" {

@@ -96,11 +96,6 @@ func isUnusual(text string) bool {
 
 // findUnusualTexts walks through a value of the contract's types. It puts pointers together only for what it finds.
 func findUnusualTexts(v reflect.Value) (found []unusualText) {
-	descend := func(child reflect.Value, name func() string) {
-		for _, t := range findUnusualTexts(child) {
-			found = append(found, unusualText{"/" + name() + t.pointer, t.text})
-		}
-	}
 	switch v.Kind() {
 	case reflect.String:
 		if isUnusual(v.String()) {
@@ -113,19 +108,27 @@ func findUnusualTexts(v reflect.Value) (found []unusualText) {
 			return nil // Photos and templates are long, and no texts.
 		}
 		for i := range v.Len() {
-			descend(v.Index(i), func() string { return strconv.Itoa(i) })
+			found = appendBelow(found, v.Index(i), func() string { return strconv.Itoa(i) })
 		}
 	case reflect.Map:
-		for key, value := range v.Seq2() {
-			descend(key, func() string { return "*" })
-			descend(value, func() string { return nameMember(key.String()) })
+		for members := v.MapRange(); members.Next(); {
+			found = appendBelow(found, members.Key(), func() string { return "*" })
+			found = appendBelow(found, members.Value(), func() string { return nameMember(members.Key().String()) })
 		}
 	case reflect.Struct:
 		for i := range v.NumField() {
 			if field := v.Field(i); field.CanInterface() {
-				descend(field, func() string { return nameField(v.Type().Field(i)) })
+				found = appendBelow(found, field, func() string { return nameField(v.Type().Field(i)) })
 			}
 		}
+	}
+	return found
+}
+
+// appendBelow appends the unusual texts of a part of a value. name returns the part's step in their pointers.
+func appendBelow(found []unusualText, part reflect.Value, name func() string) []unusualText {
+	for _, t := range findUnusualTexts(part) {
+		found = append(found, unusualText{"/" + name() + t.pointer, t.text})
 	}
 	return found
 }
