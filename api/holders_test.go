@@ -26,12 +26,13 @@ func TestEntryHolders(t *testing.T) {
 	e, erased := r.entry(r.enrolled(shared)), watchlist.EntryID(r.enrolled(shared))
 	r.want(200, ask{method: "POST", path: "/v1/entries/" + string(erased) + "/withdraw", role: admin, body: `{"reason":"lifted"}`})
 	r.propose(command.Erase{Entries: []watchlist.EntryID{erased}, Reason: "court order"})
-	r.plant(func(tx *registry.Tx) error { // The Gambia has signed that it has all this.
-		feeds := mustRead(registry.Feeds.List(tx))
-		f := feeds[slices.IndexFunc(feeds, func(f registry.Feed) bool { return f.Country == "GMB" })]
-		f.Cosigned = &registry.Cosigned{Size: f.Size, At: 4}
-		return tx.PutFeed(f)
-	})
+	readFeed := func() registry.Feed {
+		feeds := mustRead(registry.Feeds.List(r.node.Registry))
+		return feeds[slices.IndexFunc(feeds, func(f registry.Feed) bool { return f.Country == "GMB" })]
+	}
+	toGambia := readFeed()
+	r.propose(command.FeedCosigned{Feed: string(toGambia.ID), Size: toGambia.Size}) // The Gambia has signed that it has all this.
+	signedAt := readFeed().Cosigned.At
 	look := func(id watchlist.EntryID) []client.EntryHolder {
 		holders := decode[client.EntryHolderList](t, r.want(http.StatusOK, ask{
 			path: "/v1/entries/" + string(id) + "/holders", role: admin,
@@ -42,7 +43,7 @@ func TestEntryHolders(t *testing.T) {
 	if l := look(e.ID); len(l) != 2 || l[0].State != "holds" || l[1].State != "may_hold" || !l[1].SignedAt.IsZero() {
 		t.Errorf("%+v", l)
 	}
-	if l := look(erased); len(l) != 2 || l[0].State != "deleted" || l[0].SignedAt.UnixMilli() != 4 || l[1].State != "may_hold" {
+	if l := look(erased); len(l) != 2 || l[0].State != "deleted" || l[0].SignedAt.UnixMilli() != signedAt || l[1].State != "may_hold" {
 		t.Errorf("erased: %+v", l)
 	}
 	r.problem("not_found", ask{path: "/v1/entries/SEN-0192f0c1-3333-7abc-8def-0123456789ad/holders", role: admin})
