@@ -26,6 +26,8 @@ const (
 	alertRecountInterval = time.Minute
 	// After a count, the next one waits alertRestFactor times as long as it took, so a long list is counted less often.
 	alertRestFactor = 20
+	// minAlertRest is the shortest such wait. A count passes all rows, which a look at the status after each write would repeat.
+	minAlertRest = 10 * time.Second
 )
 
 // AlertCounter counts the active entries by when they alert. It is safe for concurrent use.
@@ -121,7 +123,7 @@ func (a *AlertCounter) count(ctx context.Context, unchangedSince int64) (AlertCe
 	census, err := a.tally(ctx, unchangedSince)
 	a.mu.Lock()
 	defer a.mu.Unlock()
-	a.restUntil = time.Now().Add(alertRestFactor * time.Since(began))
+	a.restUntil = time.Now().Add(max(minAlertRest, alertRestFactor*time.Since(began)))
 	if err == nil {
 		a.last, a.at, a.began = census, position, began
 	}
