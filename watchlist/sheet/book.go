@@ -57,6 +57,23 @@ type Book struct {
 	Sheets    []Sheet
 }
 
+// Clone returns a copy whose sheets, rows and cells a reader may change. A nil book gives nil.
+func (b *Book) Clone() *Book {
+	if b == nil {
+		return nil
+	}
+	c := *b
+	c.Sheets = slices.Clone(b.Sheets)
+	for i := range c.Sheets {
+		rows := slices.Clone(c.Sheets[i].Rows)
+		for n := range rows {
+			rows[n].Cells = slices.Clone(rows[n].Cells)
+		}
+		c.Sheets[i].Rows = rows
+	}
+	return &c
+}
+
 // Sheet is one table with whatever stands above and below it.
 type Sheet struct {
 	// Name is "" for a text file.

@@ -37,6 +37,9 @@ type Options struct {
 	Partial bool
 	// FileName is read like a title, or is "".
 	FileName string
+
+	// loadOnce, unless it is nil, returns the cells of a file that is read several times. Unpacking a workbook is most of the work.
+	loadOnce func() (*sheet.Book, error)
 }
 
 // List is a file as it was read.
@@ -275,6 +278,10 @@ func ReadReports(file []byte, opt Options, keepUntil time.Time) (*List, error) {
 func isJSONLines(file []byte) bool { return bytes.HasPrefix(sheet.Peek(file, 256), []byte("{")) }
 
 func loadBook(file []byte, opt *Options) (*sheet.Book, error) {
+	if opt.loadOnce != nil {
+		book, err := opt.loadOnce()
+		return book.Clone(), err
+	}
 	book, err := roster.Load(file, opt.Options)
 	if bad := new(roster.Problem); errors.As(err, bad) {
 		return nil, fromTable(*bad)[0]

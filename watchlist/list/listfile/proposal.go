@@ -8,11 +8,13 @@ import (
 	"path"
 	"slices"
 	"strings"
+	"sync"
 	"unicode"
 
 	"vigie/internal/lazyregexp"
 	"vigie/watchlist/cell"
 	"vigie/watchlist/roster"
+	"vigie/watchlist/sheet"
 )
 
 // Proposal is the list that a node proposes for a file. It is the contract's ListProposal.
@@ -53,6 +55,8 @@ type Lists struct {
 func OpenEdition(file []byte, opt Options, forget bool, lists Lists) (_ *Edition, err error) {
 	var proposal Proposal
 	if opt.Source == "" {
+		plain := opt
+		opt.loadOnce = sync.OnceValues(func() (*sheet.Book, error) { return loadBook(file, &plain) })
 		if surveyed := surveyPersons(file, opt); surveyed != nil {
 			if opt.Source, _ = surveyed.readOrigins(); opt.Source == "" {
 				persons := surveyed.Identities()
@@ -75,6 +79,7 @@ func OpenEdition(file []byte, opt Options, forget bool, lists Lists) (_ *Edition
 	}
 	e, err := ReadEdition(file, opt, remembered)
 	e.Name, e.Proposal, e.remembered = name, proposal, remembered
+	e.options.loadOnce = nil // The edition must not keep the cells in memory.
 	return e, err
 }
 
