@@ -132,7 +132,7 @@ func (d *draft) build(token func(names.Raw) *names.Token, table *names.Table) (*
 	entries.Go(func() {
 		on := make([]uint32, len(d.ids))
 		for i, id := range d.ids {
-			current[id] = version{uint32(i), int(d.from[i+1] - d.from[i])}
+			current[id] = version{seq: uint32(i), count: int(d.from[i+1] - d.from[i])}
 			on[i] = uint32(i)
 		}
 		st.live = st.live.with(on, nil)

@@ -1,6 +1,7 @@
 package name
 
 import (
+	"hash/maphash"
 	"runtime"
 	"sync"
 
@@ -26,6 +27,19 @@ type writer struct {
 type version struct {
 	seq   uint32
 	count int
+	// names is hashNames of the entry, or 0 if that is not known.
+	names uint64
+}
+
+var namesSeed = maphash.MakeSeed()
+
+func hashNames(e *watchlist.Entry) uint64 {
+	var h maphash.Hash
+	h.SetSeed(namesSeed)
+	for _, n := range e.Names {
+		maphash.WriteComparable(&h, n)
+	}
+	return h.Sum64() | 1
 }
 
 func newWriter(token func(names.Raw) *names.Token) writer {
@@ -56,13 +70,17 @@ func split(e *watchlist.Entry) []reading {
 func (w *writer) take(st *state, changes []watchlist.Change) {
 	var on, off []uint32
 	for _, c := range changes {
+		isActive := c.Entry != nil && c.Entry.Status == watchlist.StatusActive
 		if v, ok := w.current[c.ID]; ok {
+			if isActive && v.names == hashNames(c.Entry) {
+				continue // Searches would have to pass over the old version until the next compaction.
+			}
 			off = append(off, v.seq)
 			delete(w.current, c.ID)
 			st.size -= v.count
 			st.dead += v.count
 		}
-		if c.Entry == nil || c.Entry.Status != watchlist.StatusActive {
+		if !isActive {
 			continue
 		}
 		before := len(st.delta)
@@ -88,7 +106,7 @@ func (w *writer) add(st *state, e *watchlist.Entry, readings []reading, docs []d
 		}
 		docs = append(docs, d)
 	}
-	w.current[e.ID] = version{seq, len(docs) - before}
+	w.current[e.ID] = version{seq, len(docs) - before, hashNames(e)}
 	st.size += len(docs) - before
 	return docs
 }
