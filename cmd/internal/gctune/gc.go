@@ -9,7 +9,7 @@ import (
 )
 
 const (
-	// minGCInterval is how many bytes the program may allocate between two garbage collections, however small its heap.
+	// minGCInterval is how many bytes a node may allocate between two garbage collections, however small its heap.
 	// Otherwise a node with a short list would collect many times a second while entries are written. With its face worker
 	// and the recommended models, such a node should stay below 350 MB.
 	minGCInterval = 48 << 20
@@ -17,6 +17,8 @@ const (
 	maxGCPercent = 800
 	// minGCPercent applies to a long list. Its heap is mostly indexes or rows that stay, and Go's default would double them.
 	minGCPercent = 75
+	// defaultGCPercent is Go's default.
+	defaultGCPercent = 100
 )
 
 // collector holds the garbage collector's setting.
@@ -28,6 +30,7 @@ type tuner struct {
 
 	mu      sync.Mutex
 	percent int
+	isNode  bool
 }
 
 // startTuner lets the heap grow to 32 MB, in place of 4 MB, before the first collection.
@@ -38,6 +41,14 @@ func startTuner() *tuner {
 	return t
 }
 
+// TuneForNode limits the garbage collector to one run per minGCInterval bytes, from now on.
+func TuneForNode() {
+	collector.mu.Lock()
+	collector.isNode = true
+	collector.mu.Unlock()
+	collector.tune()
+}
+
 // tune sets the percentage for the next collection. It follows the live heap that the last one found, so a list that
 // grows fast, as in a restore, never grows by a percentage that was meant for an empty list.
 func (t *tuner) tune() {
@@ -45,7 +56,11 @@ func (t *tuner) tune() {
 	defer t.mu.Unlock()
 	sample := []metrics.Sample{{Name: "/gc/heap/live:bytes"}}
 	metrics.Read(sample)
-	t.set(gcPercent(sample[0].Value.Uint64()))
+	percent := gcPercent(sample[0].Value.Uint64())
+	if !t.isNode {
+		percent = min(percent, defaultGCPercent) // A node's face workers must stay small.
+	}
+	t.set(percent)
 }
 
 func (t *tuner) set(percent int) {

@@ -19,7 +19,7 @@ func TestCollectorPercent(t *testing.T) {
 // the next collection on, and one that is small again is not.
 func TestCollectorFollowsTheHeap(t *testing.T) {
 	collector.mu.Lock()
-	collector.isOff = false // The test tools may have set GOGC.
+	collector.isOff, collector.isNode = false, false // The test tools may have set GOGC.
 	collector.set(maxGCPercent)
 	collector.mu.Unlock()
 	now := func() int {
@@ -38,10 +38,12 @@ func TestCollectorFollowsTheHeap(t *testing.T) {
 		}
 		t.Fatalf("%s: still %d%%", what, now())
 	}
-	until("small heap", func(p int) bool { return p > minGCPercent })
+	until("a command", func(p int) bool { return p == defaultGCPercent })
+	TuneForNode()
+	until("small heap", func(p int) bool { return p > defaultGCPercent })
 	held := make([]byte, 2*minGCInterval)
 	until("large heap", func(p int) bool { return p == minGCPercent })
 	runtime.KeepAlive(held)
 	held = nil
-	until("small again", func(p int) bool { return p > minGCPercent })
+	until("small again", func(p int) bool { return p > defaultGCPercent })
 }

@@ -17,7 +17,7 @@ import (
 	"github.com/prometheus/client_golang/prometheus/collectors"
 
 	"vigie/api"
-	_ "vigie/cmd/internal/gctune" // It sets the garbage collector of the whole program.
+	"vigie/cmd/internal/gctune"
 	"vigie/node"
 	"vigie/node/config"
 	"vigie/node/feed/feedserve"
@@ -106,6 +106,7 @@ func (s *server) run(ctx context.Context) (err error) {
 		}
 	}()
 	s.node.Metrics.MustRegister(collectors.NewGoCollector(), collectors.NewProcessCollector(collectors.ProcessCollectorOpts{}))
+	gctune.TuneForNode()
 	s.contract = api.ReadContract()
 	for _, open := range []func(context.Context) error{s.node.Start, s.openAPI, s.openMetrics} {
 		if err := open(ctx); err != nil {
