@@ -3,7 +3,6 @@ package lazyregexp
 import (
 	"regexp/syntax"
 	"slices"
-	"unicode"
 	"unicode/utf8"
 )
 
@@ -11,14 +10,21 @@ import (
 type traits [4]uint64
 
 // otherCharacter stands for all characters beyond ASCII.
-const otherCharacter = unicode.MaxASCII
+const otherCharacter = utf8.RuneSelf - 1
 
-// reduce returns the same ASCII character for all that a pattern may take for one another.
+// reduce returns the same ASCII character for all that a pattern may take for one another. It reads no Unicode table, since the state
+// machine imports this package.
 func reduce(r rune) uint8 {
-	if r >= utf8.RuneSelf {
-		r = unicode.ToLower(r) // The Kelvin sign is a k, and the long s is an s.
+	const kelvinSign, longS = '\u212a', '\u017f' // Beyond ASCII, only these two are another case of an ASCII letter.
+	switch {
+	case r >= 'a' && r <= 'z':
+		return uint8(r - 'a' + 'A')
+	case r == kelvinSign:
+		return 'K'
+	case r == longS:
+		return 'S'
 	}
-	return uint8(min(unicode.ToUpper(r), otherCharacter))
+	return uint8(min(r, otherCharacter))
 }
 
 func (t *traits) add(bit uint8) { t[bit/64] |= 1 << (bit % 64) }
@@ -68,11 +74,11 @@ func makeSieve(re *syntax.Regexp) sieve {
 // findClassTraits returns the traits of which each character of a class has one. ranges has the first and last character of each range.
 func findClassTraits(ranges []rune) (t traits) {
 	for bounds := range slices.Chunk(ranges, 2) {
-		for r := bounds[0]; r <= min(bounds[1], unicode.MaxASCII); r++ {
+		for r := bounds[0]; r <= min(bounds[1], otherCharacter); r++ {
 			t.add(reduce(r))
 		}
-		if bounds[1] > unicode.MaxASCII {
-			for _, c := range []uint8{otherCharacter, 'I', 'K', 'S'} { // These are all that reduce makes of such characters.
+		if bounds[1] > otherCharacter {
+			for _, c := range []uint8{otherCharacter, 'K', 'S'} { // These are all that reduce makes of such characters.
 				t.add(c)
 			}
 		}
