@@ -1,14 +1,14 @@
 # Benchmarks, chaos and simulation. The Makefile includes this file; `make help-bench` lists its targets.
 .PHONY: help-bench bench bench-core var/faces bench-encoder bench-faces bench-search bench-morphs bench-mrz
 .PHONY: bench-demo
-.PHONY: bench-lists bench-desk bench-manifest bench-backup bench-names bench-cluster bench-regional bench-security bench-load
+.PHONY: bench-lists bench-desk bench-backup bench-names bench-cluster bench-regional bench-security bench-load
 .PHONY: chaos sim sim-short sim-bugs fuzz-search calibrate-faces calibrate-names soak bench-thin-link bench-cutouts bench-post bench-country
 
 help-bench:
 	@grep -hE '^[a-z0-9/-]+:.*##' benchmarks/bench.mk | sed -E 's/:.*## /\t/' | expand -t 18
 
 bench: bench-core bench-faces bench-search bench-morphs bench-mrz bench-names bench-desk ## all benchmarks
-bench: bench-manifest bench-backup bench-lists bench-width bench-cluster bench-regional bench-security
+bench: bench-backup bench-lists bench-width bench-cluster bench-regional bench-security
 
 bench-core: build bench-encoder demo-faces ## benchmarks/out/core.json and docs/benchmarks/speed.md
 	$(GO) run ./benchmarks/cmd/bench -binary bin/vigie -area core $(BENCH)
@@ -32,8 +32,8 @@ bench-faces: bench-encoder var/faces ## error rates on VIGIE_TESTDATA's photos: 
 	$(GO) run ./benchmarks/cmd/bench -area faces -faces var/faces $(BENCH)
 	$(GO) run ./benchmarks/cmd/bench -area border $(BORDER) $(BENCH)
 
-bench-spoilt: build bench-encoder var/faces var/bench/vigie-2c46894a ## listed persons whose photos are spoilt, beside release 1.4.0
-	$(GO) run ./benchmarks/cmd/bench -area spoilt -faces var/faces $(BENCH) bin/vigie var/bench/vigie-2c46894a
+bench-spoilt: build bench-encoder var/faces ## listed persons whose photos are spoilt
+	$(GO) run ./benchmarks/cmd/bench -area spoilt -binary bin/vigie -faces var/faces $(BENCH)
 
 calibrate-faces: bench-encoder var/faces ## the shipped calibrations, fitted to VIGIE_TESTDATA's photos
 	$(GO) run ./benchmarks/cmd/bench -area calibrations $(BORDER) $(BENCH)
@@ -41,7 +41,7 @@ calibrate-faces: bench-encoder var/faces ## the shipped calibrations, fitted to 
 var/bench/peers: benchmarks/peers/peers.cc benchmarks/peers/build.sh | deps
 	benchmarks/peers/build.sh $@
 
-bench-search: bench-encoder var/faces var/bench/peers ## the exact face search, as the matcher asks it, against a flat scan and FAISS
+bench-search: bench-encoder var/faces var/bench/peers ## the exact face search, as the matcher asks it, against FAISS
 	$(GO) run ./benchmarks/cmd/bench -area search -faces var/faces -peers var/bench/peers -cache var/bench $(BENCH)
 
 bench-morphs: models ## morphs of the consented portraits: what is noticed (APCER, BPCER)
@@ -116,8 +116,8 @@ DESK_PHOTOS = $(wildcard $(VIGIE_TESTDATA)/faces)
 # Templates and calibrations are kept until the code that makes them changes.
 DESK_SOURCES = models matcher/face matcher/eval/evalfaces benchmarks/desk/faces.go go.mod
 DESK_CACHE = var/bench/desk-$(shell git ls-files -z $(DESK_SOURCES) | xargs -0 cat | sha256sum | cut -c1-12)
-bench-desk: build $(if $(DESK_PHOTOS),bench-encoder var/faces) $(VIGIE_LAST_RELEASE) ## travellers at a real node: innocents alerted on, listed persons found, time of a search
-	$(GO) run -trimpath ./benchmarks/cmd/bench -area desk -binary bin/vigie -release $(VIGIE_LAST_RELEASE) \
+bench-desk: build $(if $(DESK_PHOTOS),bench-encoder var/faces) ## travellers at a real node: innocents alerted on, listed persons found, time of a search
+	$(GO) run -trimpath ./benchmarks/cmd/bench -area desk -binary bin/vigie \
 	  $(if $(DESK_PHOTOS),-faces var/faces -templates $(DESK_CACHE)) $(BENCH)
 
 .PHONY: bench-real-names
@@ -125,10 +125,6 @@ bench: bench-real-names
 bench-real-names: build ## public figures of West Africa at a real node: innocents referred, listed persons found
 	$(call need-data,$(VIGIE_TESTDATA)/names/real)
 	$(GO) run ./benchmarks/cmd/bench -area real-names -binary bin/vigie -names "$(VIGIE_TESTDATA)/names" $(BENCH)
-
-bench-manifest: build ## a manifest of 500 travellers against 500 single requests, at 100,000 entries
-	$(call need-data,$(VIGIE_TESTDATA)/names)
-	$(GO) run ./benchmarks/cmd/bench -area manifest -binary bin/vigie -names "$(VIGIE_TESTDATA)/names" $(BENCH)
 
 bench-backup: build ## searches while a node of 100,000 entries is backed up
 	$(call need-data,$(VIGIE_TESTDATA)/names)
@@ -139,19 +135,19 @@ bench-names: ## name search: recall, false alerts, speed at a million names
 	mkdir -p var/bench && CGO_ENABLED=0 $(GO) build -trimpath -tags nodlib -o var/bench/bench-names ./benchmarks/cmd/bench && \
 	var/bench/bench-names -area names -names "$(VIGIE_TESTDATA)/names" $(BENCH)
 
-bench-cluster: ## three real nodes beside bare raft: writes, fail-over, restarts, idle traffic; 20 minutes (root for the last)
+bench-cluster: ## three real nodes beside bare raft: writes, fail-over, restarts, idle traffic; 25 minutes (root for the last)
 	@mkdir -p var/bench
 	CGO_ENABLED=0 $(GO) build -trimpath -tags nodlib -ldflags '$(LDFLAGS)' -o var/bench/vigie-nodlib ./cmd/vigie
 	CGO_ENABLED=0 $(GO) build -trimpath -tags nodlib -o var/bench/bench-cluster ./benchmarks/cmd/bench
 	var/bench/bench-cluster -area cluster -binary var/bench/vigie-nodlib $(BENCH)
 
-bench-regional: ## three partner countries of real nodes: changes, 30 days of silence at 512 kbit/s, what crosses the border; 9 minutes (root for network namespaces)
+bench-regional: ## three partner countries of real nodes: changes, 30 days of silence at 512 kbit/s, what crosses the border; 9 minutes (root)
 	@mkdir -p var/bench
 	CGO_ENABLED=0 $(GO) build -trimpath -tags nodlib -ldflags '$(LDFLAGS)' -o var/bench/vigie-nodlib ./cmd/vigie
 	CGO_ENABLED=0 $(GO) build -trimpath -tags nodlib -o var/bench/bench-regional ./benchmarks/cmd/bench
 	var/bench/bench-regional -area regional -binary var/bench/vigie-nodlib $(BENCH)
 
-bench-security: build models demo-faces ## stolen disks, falsified audit logs, requests at random, and what recording a search costs; spoilt photos; half an hour
+bench-security: build models demo-faces ## stolen disks, requests at random, and what recording a search costs; spoilt photos; half an hour
 	@mkdir -p var/bench
 	CGO_ENABLED=0 $(GO) build -trimpath -tags nodlib -o var/bench/bench-security ./benchmarks/cmd/bench
 	var/bench/bench-security -area security -binary bin/vigie $(BENCH)

@@ -101,3 +101,23 @@ func AwaitTextIndex(ctx context.Context, c *clustertest.Cluster) error {
 		return status.Text.State == "ready", err
 	})
 }
+
+// Import imports n entries as one batch through the first node, and returns their ids. It calls entry from one goroutine, in order.
+func Import(ctx context.Context, c *clustertest.Cluster, batch string, n int, entry func(i int) map[string]any) (ids []string, _ error) {
+	for first := 0; first < n; first += ImportLines {
+		var out struct {
+			Rejected int
+			Results  []ListedEntry
+		}
+		if err := CallPatiently(ctx, c, 0, http.MethodPost, "/v1/imports/"+batch+"/entries", EncodeImport(first, n, entry), &out); err != nil {
+			return nil, err
+		}
+		if out.Rejected > 0 {
+			return nil, fmt.Errorf("%d lines were rejected", out.Rejected)
+		}
+		for _, result := range out.Results {
+			ids = append(ids, result.ID)
+		}
+	}
+	return ids, nil
+}

@@ -4,26 +4,27 @@ import (
 	"fmt"
 	"os"
 	"testing"
+	"time"
 )
 
 // TestWritesAreOnAMajority: what three processes count as written is in the log
 // files of at least two.
 func TestWritesAreOnAMajority(t *testing.T) {
 	dir := t.TempDir()
-	c, err := StartBareRaft(t.Context(), dir, func(dir, id string) []string { return []string{os.Args[0], "node", dir, id} })
+	c, err := StartBareRaft(dir, func(dir, id string) []string { return []string{os.Args[0], "node", dir, id} })
 	if err != nil {
 		t.Fatal(err)
 	}
-	if n := len(c.PIDs()); n != size {
+	if n := len(c.nodes); n != size {
 		t.Errorf("%d processes", n)
 	}
-	var res BareResult
+	var res Rate
 	for try := 0; try == 0 || res.Failed > 0 && try < 20; try++ { // a busy machine may elect another leader
-		if res, err = c.Write(t.Context(), BareLoad{Clients: 4, Bytes: 1000, Millis: 200}); err != nil {
+		if res, err = c.Write(t.Context(), BareLoad{Clients: 4, Bytes: 1000, During: 200 * time.Millisecond}); err != nil {
 			t.Fatal(err)
 		}
 	}
-	if res.Writes == 0 || res.Failed != 0 || res.Latency.Count != res.Writes || res.Seconds < 0.2 {
+	if res.Latency.Count == 0 || res.Failed != 0 || res.Seconds < 0.2 {
 		t.Errorf("%+v", res)
 	}
 	if err := c.Close(); err != nil {
@@ -31,12 +32,12 @@ func TestWritesAreOnAMajority(t *testing.T) {
 	}
 	holding := 0
 	for i := range size {
-		if entries(t, fmt.Sprintf("%s/bare%d", dir, i+1)) >= uint64(res.Writes) {
+		if entries(t, fmt.Sprintf("%s/bare%d", dir, i+1)) >= uint64(res.Latency.Count) {
 			holding++
 		}
 	}
 	if holding < 2 {
-		t.Errorf("%d nodes hold all %d entries", holding, res.Writes)
+		t.Errorf("%d nodes hold all %d entries", holding, res.Latency.Count)
 	}
 }
 
@@ -46,13 +47,13 @@ func TestSaysWhatItCant(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if _, err := p.ask(request{State: true}); err == nil {
+	if err := p.Call("Node.IsLeader", struct{}{}, new(bool)); err == nil {
 		t.Error("a node without peers answered")
 	}
 	if err := p.close(); err != nil {
 		t.Error(err)
 	}
-	if _, err := StartBareRaft(t.Context(), t.TempDir(), func(string, string) []string { return []string{"/bin/false"} }); err == nil {
+	if _, err := StartBareRaft(t.TempDir(), func(string, string) []string { return []string{"/bin/false"} }); err == nil {
 		t.Error("no error of a program that is no node")
 	}
 }

@@ -2,10 +2,9 @@ package clusterbench
 
 import (
 	"context"
-	"encoding/json"
 	"errors"
 	"fmt"
-	"io"
+	"net/rpc"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -24,16 +23,14 @@ type BareRaft struct {
 }
 
 type process struct {
+	*rpc.Client
 	cmd  *exec.Cmd
-	to   io.WriteCloser
-	enc  *json.Encoder
-	dec  *json.Decoder
 	addr string
 }
 
 // StartBareRaft runs the nodes with folders under dir. command gives the program and
-// arguments that call Serve for a folder and an id.
-func StartBareRaft(ctx context.Context, dir string, command func(dir, id string) []string) (_ *BareRaft, err error) {
+// arguments that call ServeBareRaft for a folder and an id.
+func StartBareRaft(dir string, command func(dir, id string) []string) (_ *BareRaft, err error) {
 	c := &BareRaft{}
 	defer func() {
 		if err != nil {
@@ -55,102 +52,56 @@ func StartBareRaft(ctx context.Context, dir string, command func(dir, id string)
 		peers[id] = p.addr
 	}
 	for _, p := range c.nodes {
-		if _, err := p.ask(request{Peers: peers}); err != nil {
+		if err := p.Call("Node.Start", peers, nil); err != nil {
 			return nil, err
 		}
 	}
-	_, err = c.leader(ctx)
-	return c, err
+	return c, nil
 }
 
 func start(args []string) (*process, error) {
 	p := &process{cmd: exec.Command(args[0], args[1:]...)}
 	p.cmd.Stderr = os.Stderr
-	var err error
-	if p.to, err = p.cmd.StdinPipe(); err != nil {
+	to, err := p.cmd.StdinPipe()
+	if err != nil {
 		return nil, fmt.Errorf("make a pipe: %w", err)
 	}
 	from, err := p.cmd.StdoutPipe()
 	if err != nil {
 		return nil, fmt.Errorf("make a pipe: %w", err)
 	}
-	p.enc, p.dec = json.NewEncoder(p.to), json.NewDecoder(from)
 	if err := p.cmd.Start(); err != nil {
 		return nil, fmt.Errorf("start a bare node: %w", err)
 	}
-	var hello reply
-	if err := p.dec.Decode(&hello); err != nil {
+	p.Client = rpc.NewClient(pipes{from, to})
+	if err := p.Call("Node.GetAddress", struct{}{}, &p.addr); err != nil {
 		return nil, errors.Join(fmt.Errorf("hear a bare node's address: %w", err), p.close())
 	}
-	p.addr = hello.Addr
 	return p, nil
 }
 
-func (p *process) ask(req request) (reply, error) {
-	if err := p.enc.Encode(req); err != nil {
-		return reply{}, fmt.Errorf("ask a bare node: %w", err)
-	}
-	var r reply
-	if err := p.dec.Decode(&r); err != nil {
-		return reply{}, fmt.Errorf("hear a bare node: %w", err)
-	}
-	if r.Error != "" {
-		return reply{}, fmt.Errorf("a bare node: %s", r.Error)
-	}
-	return r, nil
-}
-
 func (p *process) close() error {
-	_ = p.to.Close() // it ends by that
+	_ = p.Close() // it ends by that
 	if err := p.cmd.Wait(); err != nil {
 		return fmt.Errorf("a bare node ended: %w", err)
 	}
 	return nil
 }
 
-// leader waits for a node that leads with a quorum.
-func (c *BareRaft) leader(ctx context.Context) (*process, error) {
-	tick := time.NewTicker(20 * time.Millisecond)
-	defer tick.Stop()
-	for {
+// Write waits for a node that leads, and runs a load on it.
+func (c *BareRaft) Write(ctx context.Context, l BareLoad) (rate Rate, err error) {
+	err = eval.Poll(ctx, 20*time.Millisecond, func() (leads bool, _ error) {
 		for _, p := range c.nodes {
-			r, err := p.ask(request{State: true})
-			if err != nil {
-				return nil, err
+			if err := p.Call("Node.IsLeader", struct{}{}, &leads); err != nil {
+				return false, err
 			}
-			if r.Leads {
-				return p, nil
+			if leads {
+				return true, p.Call("Node.Write", l, &rate)
 			}
 		}
-		if err := eval.Await(ctx, tick.C); err != nil {
-			return nil, fmt.Errorf("no bare node leads: %w", err)
-		}
-	}
-}
-
-// Write runs a load on the leader.
-func (c *BareRaft) Write(ctx context.Context, l BareLoad) (BareResult, error) {
-	p, err := c.leader(ctx)
-	if err != nil {
-		return BareResult{}, err
-	}
-	r, err := p.ask(request{Load: &l})
-	if err != nil {
-		return BareResult{}, err
-	}
-	if r.Result == nil {
-		return BareResult{}, errors.New("a bare node gave no result")
-	}
-	return *r.Result, nil
-}
-
-// PIDs are the ids of the processes.
-func (c *BareRaft) PIDs() []int {
-	var out []int
-	for _, p := range c.nodes {
-		out = append(out, p.cmd.Process.Pid)
-	}
-	return out
+		return false, nil
+	})
+	return rate, err
 }
 
 // Close ends the processes and waits.

@@ -1,12 +1,11 @@
 package clusterbench
 
 import (
-	"bufio"
 	"context"
-	"encoding/json"
 	"errors"
 	"fmt"
 	"io"
+	"net/rpc"
 	"path/filepath"
 	"time"
 
@@ -29,68 +28,33 @@ const (
 	poolSize   = 3
 )
 
-// request is a line that a node reads: one of the three.
-type request struct {
-	// Peers, by id, starts raft.
-	Peers map[string]string `json:"peers,omitempty"`
-	// State asks whether the node leads.
-	State bool      `json:"state,omitempty"`
-	Load  *BareLoad `json:"load,omitempty"`
-}
-
-// BareLoad asks for writes: Clients goroutines, each one entry of Bytes after the
-// other, for Millis.
+// BareLoad asks for writes: Clients goroutines, each one entry of Bytes after the other. They write for Warm without being counted, and
+// then for During.
 type BareLoad struct {
-	Clients int   `json:"clients"`
-	Bytes   int   `json:"bytes"`
-	Millis  int64 `json:"millis"`
+	Clients, Bytes int
+	Warm, During   time.Duration
 }
 
-// BareResult is what a Load found: entries applied and how long each took from Apply
-// until it was applied on the leader.
-type BareResult struct {
-	Writes  int          `json:"writes"`
-	Failed  int          `json:"failed"`
-	Seconds float64      `json:"seconds"`
-	Latency eval.Latency `json:"latency"`
-}
-
-// reply is a line that a node writes, one per request, and one with its address
-// before the first.
-type reply struct {
-	Addr   string      `json:"addr,omitempty"`
-	Leads  bool        `json:"leads,omitempty"`
-	Result *BareResult `json:"result,omitempty"`
-	Error  string      `json:"error,omitempty"`
-}
-
-// ServeBareRaft runs one node in dir until in ends. It binds a port of its own choice.
-func ServeBareRaft(dir, id string, in io.Reader, out io.Writer) (err error) {
-	quiet := hclog.NewNullLogger()
-	trans, err := raft.NewTCPTransportWithLogger("127.0.0.1:0", nil, poolSize, rpcTimeout, quiet)
+// ServeBareRaft runs one node in dir, and serves its methods until in ends. It binds a port of its own choice.
+func ServeBareRaft(dir, id string, in io.Reader, out io.WriteCloser) error {
+	trans, err := raft.NewTCPTransportWithLogger("127.0.0.1:0", nil, poolSize, rpcTimeout, hclog.NewNullLogger())
 	if err != nil {
 		return fmt.Errorf("bind a port: %w", err)
 	}
-	defer func() { err = errors.Join(err, trans.Close()) }()
-	n := &node{dir: dir, id: id, trans: trans}
-	defer func() { err = errors.Join(err, n.close()) }()
-	to := json.NewEncoder(out)
-	if err := to.Encode(reply{Addr: string(trans.LocalAddr())}); err != nil {
-		return fmt.Errorf("say the address: %w", err)
+	n, server := &node{dir: dir, id: id, trans: trans}, rpc.NewServer()
+	if err = server.RegisterName("Node", n); err == nil {
+		server.ServeConn(pipes{in, out})
 	}
-	lines := bufio.NewScanner(in)
-	for lines.Scan() {
-		var req request
-		if err := json.Unmarshal(lines.Bytes(), &req); err != nil {
-			return fmt.Errorf("read a request: %w", err)
-		}
-		if err := to.Encode(n.answer(req)); err != nil {
-			return fmt.Errorf("answer a request: %w", err)
-		}
-	}
-	return lines.Err() // nothing to add
+	return errors.Join(err, n.close(), trans.Close())
 }
 
+// pipes is the connection between a node and the process that started it.
+type pipes struct {
+	io.Reader
+	io.WriteCloser
+}
+
+// node is one bare node. Its exported methods are called through net/rpc, one at a time.
 type node struct {
 	dir, id string
 	trans   *raft.NetworkTransport
@@ -98,24 +62,23 @@ type node struct {
 	raft    *raft.Raft
 }
 
-func (n *node) answer(req request) reply {
-	switch {
-	case req.Peers != nil:
-		if err := n.start(req.Peers); err != nil {
-			return reply{Error: err.Error()}
-		}
-		return reply{}
-	case n.raft == nil:
-		return reply{Error: "not started"}
-	case req.Load != nil:
-		r := n.load(*req.Load)
-		return reply{Result: &r}
-	}
-	return reply{Leads: n.raft.State() == raft.Leader && n.raft.VerifyLeader().Error() == nil}
+// GetAddress tells where the node listens.
+func (n *node) GetAddress(_ struct{}, address *string) error {
+	*address = string(n.trans.LocalAddr())
+	return nil
 }
 
-func (n *node) start(peers map[string]string) error {
-	var err error
+// IsLeader tells whether the node leads with a quorum.
+func (n *node) IsLeader(_ struct{}, leads *bool) error {
+	if n.raft == nil {
+		return errors.New("not started")
+	}
+	*leads = n.raft.State() == raft.Leader && n.raft.VerifyLeader().Error() == nil
+	return nil
+}
+
+// Start starts raft with the addresses of all nodes, by id.
+func (n *node) Start(peers map[string]string, _ *struct{}) (err error) {
 	if n.log, err = wal.Open(filepath.Clean(n.dir), wal.WithSegmentSize(segment)); err != nil {
 		return fmt.Errorf("open the log: %w", err)
 	}
@@ -142,18 +105,21 @@ func (n *node) start(peers map[string]string) error {
 	return nil
 }
 
-// load writes and waits, as the product's clients do.
-func (n *node) load(l BareLoad) BareResult {
+// Write writes and waits, as the product's clients do. A write takes from Apply until it is applied on the leader.
+func (n *node) Write(l BareLoad, rate *Rate) error {
 	payload := make([]byte, l.Bytes)
 	for i := range payload {
 		payload[i] = byte(i * 131)
 	}
+	write := func(_, _ int) error { return n.raft.Apply(payload, rpcTimeout).Error() }
+	_, _, _ = eval.TimeCalls(context.Background(), l.Clients, l.Warm, write)
 	begin := time.Now()
-	all, failed, _ := eval.TimeCalls(context.Background(), l.Clients, time.Duration(l.Millis)*time.Millisecond, func(_, _ int) error {
-		return n.raft.Apply(payload, rpcTimeout).Error()
-	})
-	took := time.Since(begin).Seconds()
-	return BareResult{Writes: len(all), Failed: failed, Seconds: took, Latency: eval.Summarise(all)}
+	times, failed, last := eval.TimeCalls(context.Background(), l.Clients, l.During, write)
+	if len(times) == 0 {
+		return fmt.Errorf("no write went through: %w", last)
+	}
+	*rate = makeRate(times, failed, time.Since(begin).Seconds())
+	return nil
 }
 
 func (n *node) close() error {

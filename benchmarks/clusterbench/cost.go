@@ -1,7 +1,6 @@
 package clusterbench
 
 import (
-	"os"
 	"time"
 
 	"vigie/matcher/eval"
@@ -19,12 +18,11 @@ func cpuOf(pid int) (CPU, error) {
 	return CPU{User: user.Seconds(), System: system.Seconds()}, err
 }
 
-// Cost is the processor time, in microseconds, that one write took on the leader,
-// on the mean follower, and in the program that sent it.
+// Cost is the processor time, in microseconds, that one write took on the leader
+// and on the mean follower.
 type Cost struct {
 	Leader   CPU `json:"leader"`
 	Follower CPU `json:"follower"`
-	Client   CPU `json:"client"`
 }
 
 func (c CPU) total() float64 { return c.User + c.System }
@@ -55,10 +53,10 @@ func measureCPU(pids []int, work func() error) (seconds float64, used []CPU, err
 }
 
 // divideCost gives the cost of one of so many writes. The first of the nodes is the leader.
-func divideCost(client CPU, nodes []CPU, writes int) Cost {
+func divideCost(nodes []CPU, writes int) Cost {
 	millions := float64(writes) / 1e6
 	followers := sumCPU(nodes[1:]).divide(float64(len(nodes) - 1))
-	return Cost{Leader: nodes[0].divide(millions), Follower: followers.divide(millions), Client: client.divide(millions)}
+	return Cost{Leader: nodes[0].divide(millions), Follower: followers.divide(millions)}
 }
 
 func sumCPU(list []CPU) (sum CPU) {
@@ -66,9 +64,4 @@ func sumCPU(list []CPU) (sum CPU) {
 		sum = CPU{User: sum.User + c.User, System: sum.System + c.System}
 	}
 	return sum
-}
-
-// listPIDs returns this process, the leader's, and those of the other nodes.
-func (b *bench) listPIDs(leader int) []int {
-	return append([]int{os.Getpid(), b.c.PID(leader)}, otherPIDs(b.c, leader)...)
 }

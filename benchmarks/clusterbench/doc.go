@@ -1,5 +1,5 @@
 // Package clusterbench measures what a cluster of real processes promises: durable
-// writes beside bare raft, imports, how long nobody can write after a leader's
+// writes beside bare raft, how long nobody can write after a leader's
 // death or hand-over, restarts under load, new nodes, and what idle nodes send.
 //
 // All processes, the clients and the disk share one machine: a figure here is what
@@ -13,5 +13,5 @@
 // the product's are. What is missing is all that the product adds: TLS, HTTP, JSON, validation, permissions, audit, sealing, checksums,
 // registry and indexes. The clients are goroutines of the leader's process, so that not even a request is decoded.
 //
-// ServeBareRaft is one node, driven by lines of JSON; StartBareRaft runs three of them.
+// ServeBareRaft is one node, driven through net/rpc; StartBareRaft runs three of them.
 package clusterbench

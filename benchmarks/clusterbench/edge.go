@@ -5,9 +5,11 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"net"
 	"time"
 
 	"vigie/benchmarks"
+	"vigie/benchmarks/chaos"
 	"vigie/cluster/clustertest"
 	"vigie/matcher/eval"
 )
@@ -24,26 +26,23 @@ const (
 	perDay      = 1000
 )
 
+// feedPort is where the home serves its edge post.
+const feedPort = "8445"
+
 // edge listens to an edge post: idle, and while its home's list changes.
-func (b *bench) edge(ctx context.Context) (err error) {
+func (b *bench) edge(ctx context.Context) error {
 	b.Progress("an edge post and its home")
-	addrs, release, err := clustertest.Reserve(1)
+	return b.onNetwork(ctx, clustertest.Options{Nodes: 1, Set: map[string]string{"listen.partners": "0.0.0.0:" + feedPort}}, b.listenToPost)
+}
+
+// listenToPost joins a post to the running home, and reports its traffic.
+func (b *bench) listenToPost(ctx context.Context) (err error) {
+	host, _, _ := net.SplitHostPort(b.c.ClusterAddr(0)) // The node listens there.
+	invitation, err := chaos.InvitePost(ctx, b.c, []string{net.JoinHostPort(host, feedPort)})
 	if err != nil {
 		return err
 	}
-	defer release()
-	settings := map[string]string{"listen.partners": addrs[0]}
-	home, err := benchmarks.StartCluster(ctx, clustertest.Options{Binary: b.Binary, Nodes: 1, Set: settings})
-	if err != nil {
-		return err
-	}
-	defer func() { err = errors.Join(err, benchmarks.RemoveCluster(home)) }()
-	request := map[string]any{"name": "bench", "addresses": addrs}
-	var in struct{ Invitation string }
-	if err := benchmarks.CallPatiently(ctx, home, 0, "POST", "/v1/edge-posts", request, &in); err != nil {
-		return err
-	}
-	post, err := benchmarks.StartCluster(ctx, clustertest.Options{Binary: b.Binary, Nodes: 1, Feed: in.Invitation})
+	post, err := benchmarks.StartCluster(ctx, clustertest.Options{Binary: b.Binary, Nodes: 1, Feed: invitation, Network: b.network, Host: 1})
 	if err != nil {
 		return err
 	}
@@ -52,25 +51,21 @@ func (b *bench) edge(ctx context.Context) (err error) {
 		return err
 	}
 	b.Progress("listening to an edge post, no changes")
-	nodes := []owner{newOwner(home.PID(0), addrs[0]), newOwner(post.PID(0), post.ClusterAddr(0))}
-	idle, err := measureTraffic(nodes, func() error { return eval.Sleep(ctx, max(b.Idle, edgeIdle)) })
+	idle, err := measureTraffic(otherPIDs(post, -1), func() error { return eval.Sleep(ctx, max(b.Idle, edgeIdle)) })
 	if err != nil {
 		return err
 	}
-	changing, err := measureTraffic(nodes, func() error { return b.change(ctx, home, post) })
+	changing, err := measureTraffic(otherPIDs(post, -1), func() error { return b.change(ctx, b.c, post) })
 	if err != nil {
 		return err
 	}
-	quiet, busy := idle[post.PID(0)], changing[post.PID(0)]
+	quiet, busy := idle[0], changing[0]
 	quiet.Profile, quiet.Node = "feed", "edge post, no changes"
 	// What a change costs, beside what would have passed without.
-	one := (float64(busy.Sent+busy.Got) - quiet.PerHour*busy.Seconds/3600) / changes
+	b.report.EdgeChange = (busy.PerHour - quiet.PerHour) * busy.Seconds / 3600 / changes
 	day := quiet
-	day.Node, day.PerHour = fmt.Sprintf("edge post, %d changes a day", perDay), quiet.PerHour+one*perDay/24
-	day.GBPerMonth = day.PerHour * 24 * 30 / 1e9
-	day.Seconds, day.Packets, day.Sent, day.Got = busy.Seconds, busy.Packets, busy.Sent, busy.Got
+	day.Node, day.PerHour = fmt.Sprintf("edge post, %d changes a day", perDay), quiet.PerHour+b.report.EdgeChange*perDay/24
 	b.report.Idle = append(b.report.Idle, quiet, day)
-	b.report.EdgeChange = one
 	return nil
 }
 

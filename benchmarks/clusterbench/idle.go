@@ -5,120 +5,103 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"net/netip"
 
-	"vigie/benchmarks"
+	"github.com/prometheus/procfs"
+
 	"vigie/cluster/clustertest"
 	"vigie/matcher/eval"
 )
 
-// ErrRights: listening to the wire needs Linux and the right to read packets.
-var ErrRights = errors.New("listening to the loopback needs Linux and CAP_NET_RAW")
-
-// IdleTraffic is what one idle node exchanges with all others, measured on the
-// loopback as IP packets: payload, TLS, TCP and IP headers. A link adds its own
-// framing.
+// IdleTraffic is what one idle node exchanges with all others, measured on its link to them as packets: payload, TLS, TCP and IP
+// headers. A link adds its own framing.
 type IdleTraffic struct {
 	Profile string `json:"link_profile"`
-	// Node is "leader", "voter" or "nonvoter".
+	// Node is "leader", "voter" or "nonvoter", or describes an edge post.
 	Node    string  `json:"node"`
 	Seconds float64 `json:"seconds"`
-	Packets int     `json:"packets"`
-	Sent    int     `json:"bytes_sent"`
-	Got     int     `json:"bytes_received"`
-	// PerHour and GBPerMonth are extrapolated from Seconds, a month of 30 days.
+	// PerHour is the bytes of both directions, and CPUPerHour the node's processor time in seconds. Both are extrapolated from Seconds.
 	PerHour    float64 `json:"bytes_per_hour"`
-	GBPerMonth float64 `json:"gb_per_30_days"`
-	// CPUPerHour is the node's own processor time, in seconds, extrapolated.
-	CPUPerHour CPU `json:"cpu_seconds_per_hour"`
+	CPUPerHour CPU     `json:"cpu_seconds_per_hour"`
 }
 
-// profiles are the link profiles whose idle clusters are listened to.
-var profiles = []string{"lan", "regional", "satellite"}
-
-// idle listens to one idle cluster per profile, all at once. Each has three voters and a nonvoter.
-func (b *bench) idle(ctx context.Context) (err error) {
-	var clusters []*clustertest.Cluster
-	var nodes []owner
-	for _, profile := range profiles {
+// idle listens to an idle cluster of three voters and a nonvoter, for each link profile.
+func (b *bench) idle(ctx context.Context) error {
+	for _, profile := range []string{"lan", "regional", "satellite"} {
 		b.Progress("idle nodes, link profile " + profile)
-		c, startErr := benchmarks.StartCluster(ctx, clustertest.Options{Binary: b.Binary, Set: map[string]string{"link.profile": profile}})
-		if startErr != nil {
-			return startErr
-		}
-		defer func() { err = errors.Join(err, benchmarks.RemoveCluster(c)) }()
-		clusters = append(clusters, c)
-		i, err := c.Admit(ctx, "nonvoter")
-		if err != nil {
+		listen := func(ctx context.Context) error { return b.listenToIdle(ctx, profile) }
+		if err := b.onNetwork(ctx, clustertest.Options{Set: map[string]string{"link.profile": profile}}, listen); err != nil {
 			return err
-		}
-		if err := c.Restart(ctx, i); err != nil {
-			return err
-		}
-		if _, err := c.Converge(ctx, 1); err != nil {
-			return err
-		}
-		for i := range c.Len() {
-			nodes = append(nodes, newOwner(c.PID(i), c.ClusterAddr(i)))
-		}
-	}
-	if err := eval.Sleep(ctx, b.Idle/10); err != nil { // what a new node has to do is over
-		return err
-	}
-	return b.reportIdle(ctx, clusters, nodes)
-}
-
-// reportIdle listens for a while and reports every node.
-func (b *bench) reportIdle(ctx context.Context, clusters []*clustertest.Cluster, nodes []owner) (err error) {
-	leaders := make([]int, len(clusters))
-	for k, c := range clusters {
-		if leaders[k], err = c.Leader(ctx); err != nil {
-			return err
-		}
-	}
-	b.Progress(fmt.Sprintf("listening to idle nodes for %v", b.Idle))
-	heard, err := measureTraffic(nodes, func() error { return eval.Sleep(ctx, b.Idle) })
-	if err != nil {
-		return err
-	}
-	for k, c := range clusters {
-		if now, err := c.Leader(ctx); err != nil || now != leaders[k] {
-			return errors.Join(fmt.Errorf("the leader of the idle cluster %s changed: it wasn't idle", profiles[k]), err)
-		}
-		roles := map[int]string{leaders[k]: "leader", c.Len() - 1: "nonvoter"}
-		for i := range c.Len() {
-			t := heard[c.PID(i)]
-			t.Profile, t.Node = profiles[k], cmp.Or(roles[i], "voter")
-			b.report.Idle = append(b.report.Idle, t)
 		}
 	}
 	return nil
 }
 
-// newOwner pairs a process with the port of an address that clustertest has made.
-func newOwner(pid int, addr string) owner { return owner{pid, netip.MustParseAddrPort(addr).Port()} }
+// listenToIdle adds the nonvoter, listens for a while, and reports every node.
+func (b *bench) listenToIdle(ctx context.Context, profile string) error {
+	nonvoter, err := b.c.Admit(ctx, "nonvoter")
+	if err != nil {
+		return err
+	}
+	if err := b.c.Restart(ctx, nonvoter); err != nil {
+		return err
+	}
+	if _, err := b.c.Converge(ctx, 1); err != nil {
+		return err
+	}
+	if err := eval.Sleep(ctx, b.Idle/10); err != nil { // what a new node has to do is over
+		return err
+	}
+	leader, err := b.c.Leader(ctx)
+	if err != nil {
+		return err
+	}
+	heard, err := measureTraffic(otherPIDs(b.c, -1), func() error { return eval.Sleep(ctx, b.Idle) })
+	if err != nil {
+		return err
+	}
+	if now, err := b.c.Leader(ctx); err != nil || now != leader {
+		return errors.Join(fmt.Errorf("the leader of the idle cluster %s changed: it wasn't idle", profile), err)
+	}
+	roles := map[int]string{leader: "leader", nonvoter: "nonvoter"}
+	for i, t := range heard {
+		t.Profile, t.Node = profile, cmp.Or(roles[i], "voter")
+		b.report.Idle = append(b.report.Idle, t)
+	}
+	return nil
+}
 
-// measureTraffic returns, by process id, what the nodes exchange while work runs.
-func measureTraffic(nodes []owner, work func() error) (map[int]IdleTraffic, error) {
-	w, err := listen(nodes)
+// measureTraffic returns what each of some nodes exchanges while work runs. Each has a host of its own in a clustertest.Network.
+func measureTraffic(pids []int, work func() error) (heard []IdleTraffic, err error) {
+	before, err := countLinkBytes(pids)
 	if err != nil {
 		return nil, err
 	}
-	var pids []int
-	for _, o := range nodes {
-		pids = append(pids, o.pid)
-	}
 	seconds, used, err := measureCPU(pids, work)
-	counts, countErr := w.counts()
-	if err := errors.Join(err, countErr, w.close()); err != nil {
-		return nil, fmt.Errorf("listen to the wire: %w", err)
+	if err != nil {
+		return nil, err
 	}
-	heard, hours := map[int]IdleTraffic{}, seconds/3600
-	for i, pid := range pids {
-		n := counts[pid]
-		t := IdleTraffic{Seconds: seconds, Packets: n.packets, Sent: n.sent, Got: n.got, PerHour: float64(n.sent+n.got) / hours}
-		t.GBPerMonth, t.CPUPerHour = t.PerHour*24*30/1e9, used[i].divide(hours)
-		heard[pid] = t
+	after, err := countLinkBytes(pids)
+	for i := range after {
+		hours := seconds / 3600
+		heard = append(heard, IdleTraffic{Seconds: seconds, PerHour: (after[i] - before[i]) / hours, CPUPerHour: used[i].divide(hours)})
 	}
-	return heard, nil
+	return heard, err
+}
+
+// countLinkBytes returns what has passed each node's link to the other hosts, in both directions and without Ethernet's headers.
+func countLinkBytes(pids []int) (counts []float64, _ error) {
+	const ethernetHeader = 14
+	for _, pid := range pids {
+		process, err := procfs.NewProc(pid)
+		if err != nil {
+			return nil, fmt.Errorf("find a node: %w", err)
+		}
+		cards, err := process.NetDev()
+		if err != nil {
+			return nil, fmt.Errorf("count a node's packets: %w", err)
+		}
+		link := cards["node0"]
+		counts = append(counts, float64(link.RxBytes+link.TxBytes-ethernetHeader*(link.RxPackets+link.TxPackets)))
+	}
+	return counts, nil
 }

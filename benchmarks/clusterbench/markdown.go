@@ -11,18 +11,16 @@ import (
 // Markdown gives the section of the area's page in docs/benchmarks.
 func (r *Report) Markdown() string {
 	var b eval.Page
-	b.WriteString(r.Machine.Heading("Results", "make bench-cluster"))
-	// The tables below have the other figures.
-	b.WriteString(eval.GoalTable(slices.DeleteFunc(slices.Clone(r.Goals), func(g eval.Goal) bool { return g.Unit != "s" })))
+	if r.Join.Count > 0 {
+		fmt.Fprintf(&b, "A new node gives its first correct match with the whole list after %.1f s (median of %d).\n",
+			r.Join.P50/1000, r.Join.Count)
+	}
 	for _, s := range r.Skipped {
 		fmt.Fprintf(&b, "\n**SKIPPED** %s\n", s)
 	}
 	r.writeTable(&b)
 	r.faultTable(&b)
-	r.writeImport(&b)
 	r.idleTable(&b)
-	b.WriteString(eval.Details + eval.GoalTable(r.Goals))
-	r.writeStarts(&b)
 	return b.String()
 }
 
@@ -49,7 +47,7 @@ func (r *Report) writeTable(b *eval.Page) {
 			failed += p.Failed
 		}
 		b.Rowf("%d | %s | %.0f | %.1f | %.1f | %s / %s | %.0f | %.2f | %d", w.Clients, face,
-			w.PerSecond, w.Latency.P50, w.Latency.P99, w.Cost.Leader, w.Cost.Follower, w.Bare.PerSecond, w.Ratio, failed)
+			w.PerSecond, w.Latency.P50, w.Latency.P99, w.Cost.Leader, w.Cost.Follower, w.Bare.PerSecond, w.PerSecond/w.Bare.PerSecond, failed)
 	}
 }
 
@@ -80,29 +78,6 @@ func (r *Report) faultTable(b *eval.Page) {
 	}
 }
 
-func (r *Report) writeImport(b *eval.Page) {
-	if i := r.Import; i != nil {
-		fmt.Fprintf(b, "\n### Import\n\nImport of %d entries with a name and a template each, %d requests of %d at once: "+
-			"%.0f entries/s, CPU µs an entry %s / %s, the clients %s.\n",
-			i.Entries, importers, batchLines, i.PerSecond, i.Cost.Leader, i.Cost.Follower, i.Cost.Client)
-	}
-}
-
-func (r *Report) writeStarts(b *eval.Page) {
-	if len(r.Restarts)+len(r.Joins) == 0 {
-		return
-	}
-	b.WriteString("\nTime to the first correct match (in brackets: from the request for a join token):\n\n")
-	b.Head("start | ms | CPU s of it, user + system")
-	for _, s := range slices.Concat(r.Restarts, r.Joins) {
-		total := ""
-		if s.TotalMillis > 0 {
-			total = fmt.Sprintf(" (%.0f)", s.TotalMillis)
-		}
-		b.Rowf("%s | %.0f%s | %.2f + %.2f", s.What, s.Millis, total, s.CPU.User, s.CPU.System)
-	}
-}
-
 func (r *Report) idleTable(b *eval.Page) {
 	if len(r.Idle) == 0 {
 		return
@@ -110,7 +85,7 @@ func (r *Report) idleTable(b *eval.Page) {
 	fmt.Fprintf(b, "\n### Idle traffic\n\nMeasured over %.0f s (an edge post over 300 s) and extrapolated:\n\n", r.Idle[0].Seconds)
 	b.Head("profile | node | GB in 30 days | CPU s/h")
 	for _, t := range r.Idle {
-		b.Rowf("%s | %s | %.3f | %s", t.Profile, t.Node, t.GBPerMonth, t.CPUPerHour)
+		b.Rowf("%s | %s | %.3f | %s", t.Profile, t.Node, t.PerHour*24*30/1e9, t.CPUPerHour)
 	}
 	if r.EdgeChange > 0 {
 		fmt.Fprintf(b, "\nOne change of the list (an entry with a template) costs the link of an edge post %.0f bytes.\n", r.EdgeChange)

@@ -23,8 +23,8 @@ type Options struct {
 	// Warm how long it writes before that without being counted.
 	Passes          int
 	WriteTime, Warm time.Duration
-	// Entries are imported; the restarts and new nodes are measured at that size.
-	Entries, Restarts, Joins int
+	// Entries are imported; new nodes are measured at that size.
+	Entries, Joins int
 	// Kills, Transfers and Rolls are how often the leader is killed, hands over,
 	// and all nodes are restarted one after the other.
 	Kills, Transfers, Rolls int
@@ -40,35 +40,28 @@ type Options struct {
 
 // Report is the content of cluster.json.
 type Report struct {
-	Machine eval.Machine `json:"machine"`
-	Goals   []eval.Goal  `json:"goals"`
 	// PayloadBytes is the size of an entry of the writes in the raft log; the bare
-	// raft writes as many. PlainBytes is that of one without a template.
-	PayloadBytes int           `json:"payload_bytes"`
-	Writes       []WritePass   `json:"writes,omitempty"`
-	Import       *Import       `json:"import,omitempty"`
-	Kills        *Gaps         `json:"leader_kills,omitempty"`
-	Transfers    *Gaps         `json:"leader_transfers,omitempty"`
-	Rolling      *Rolling      `json:"rolling_restarts,omitempty"`
-	Restarts     []Start       `json:"restarts,omitempty"`
-	Joins        []Start       `json:"joins,omitempty"`
-	Idle         []IdleTraffic `json:"idle,omitempty"`
+	// raft writes as many.
+	PayloadBytes int         `json:"payload_bytes"`
+	Writes       []WritePass `json:"writes,omitempty"`
+	Kills        *Gaps       `json:"leader_kills,omitempty"`
+	Transfers    *Gaps       `json:"leader_transfers,omitempty"`
+	Rolling      *Rolling    `json:"rolling_restarts,omitempty"`
+	// Join is the time from the request for a join token to a new node's first correct match with the whole list.
+	Join eval.Latency  `json:"join,omitzero"`
+	Idle []IdleTraffic `json:"idle,omitempty"`
 	// EdgeChange is what one change of the list costs the link of an edge post, in bytes.
 	EdgeChange float64 `json:"edge_post_bytes_per_change,omitempty"`
 	// Skipped says what could not be measured here.
 	Skipped []string `json:"skipped,omitempty"`
-	// LoadAfter is the load average at the end: others worked here meanwhile when it
-	// is far above the number of processes that were measured.
-	LoadAfter string `json:"load_average_after"`
-	// Seconds is how long all of it took.
-	Seconds float64 `json:"seconds"`
 }
 
 type bench struct {
 	Options
-	report *Report
-	cal    *models.Calibration
-	c      *clustertest.Cluster // of the step under way
+	report  *Report
+	cal     *models.Calibration
+	c       *clustertest.Cluster // of the step under way
+	network *clustertest.Network // of the step under way, if it counts traffic
 }
 
 // Run measures everything that opt asks for and leaves nothing behind.
@@ -77,8 +70,7 @@ func Run(ctx context.Context, opt Options) (*Report, error) {
 	if err != nil {
 		return nil, fmt.Errorf("read the calibration: %w", err)
 	}
-	begin := time.Now()
-	b := &bench{Options: opt, cal: cal, report: &Report{Machine: eval.ThisMachine(begin)}}
+	b := &bench{Options: opt, cal: cal, report: &Report{}}
 	for _, step := range []struct {
 		name string
 		run  func(context.Context) error
@@ -92,26 +84,34 @@ func Run(ctx context.Context, opt Options) (*Report, error) {
 		if opt.Only != "" && !strings.Contains(","+opt.Only+",", ","+step.name+",") {
 			continue
 		}
-		if err := step.run(ctx); errors.Is(err, ErrRights) {
+		if err := step.run(ctx); errors.Is(err, clustertest.ErrNoNamespaces) {
 			b.report.Skipped = append(b.report.Skipped, step.name+": "+err.Error())
 		} else if err != nil {
 			return nil, fmt.Errorf("%s: %w", step.name, err)
 		}
 	}
-	b.report.Goals = goals(b.report)
-	b.report.LoadAfter = eval.ThisMachine(time.Now()).LoadAvg
-	b.report.Seconds = time.Since(begin).Seconds()
 	return b.report, nil
 }
 
-// on runs a step on three new nodes.
+// on returns a step that runs on three new nodes.
 func (b *bench) on(step func(context.Context) error) func(context.Context) error {
-	return func(ctx context.Context) (err error) {
-		b.c, err = benchmarks.StartCluster(ctx, clustertest.Options{Binary: b.Binary})
-		if err != nil {
-			return err
-		}
-		defer func() { err = errors.Join(err, benchmarks.RemoveCluster(b.c)) }()
-		return step(ctx)
+	return func(ctx context.Context) error { return b.onCluster(ctx, clustertest.Options{}, step) }
+}
+
+// onNetwork is onCluster with a network namespace for each node, and one to spare.
+func (b *bench) onNetwork(ctx context.Context, opt clustertest.Options, step func(context.Context) error) (err error) {
+	if b.network, err = clustertest.NewNetwork(size + 1); err != nil {
+		return err
 	}
+	opt.Network = b.network
+	return errors.Join(b.onCluster(ctx, opt, step), b.network.Close())
+}
+
+// onCluster runs a step on new nodes.
+func (b *bench) onCluster(ctx context.Context, opt clustertest.Options, step func(context.Context) error) (err error) {
+	opt.Binary = b.Binary
+	if b.c, err = benchmarks.StartCluster(ctx, opt); err != nil {
+		return err
+	}
+	return errors.Join(step(ctx), benchmarks.RemoveCluster(b.c))
 }

@@ -1,7 +1,6 @@
 package clusterbench
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -25,10 +24,9 @@ type WritePass struct {
 	Clients int  `json:"clients"`
 	Face    bool `json:"with_template"`
 	Rate
-	// Bare is bare raft with the same number of clients and payload; Ratio is our
-	// rate over its.
-	Bare  Rate    `json:"bare_raft"`
-	Ratio float64 `json:"ratio"`
+	Cost Cost `json:"cpu_us_per_write"`
+	// Bare is bare raft with the same number of clients and payload.
+	Bare Rate `json:"bare_raft"`
 }
 
 // Rate is what some clients achieved.
@@ -37,7 +35,10 @@ type Rate struct {
 	PerSecond float64      `json:"writes_per_second"`
 	Failed    int          `json:"failed"`
 	Latency   eval.Latency `json:"latency"`
-	Cost      Cost         `json:"cpu_us_per_write"`
+}
+
+func makeRate(times []time.Duration, failed int, seconds float64) Rate {
+	return Rate{Seconds: seconds, PerSecond: float64(len(times)) / seconds, Failed: failed, Latency: eval.Summarise(times)}
 }
 
 // load is one line of the writes' table.
@@ -62,7 +63,7 @@ func (b *bench) writes(ctx context.Context) (err error) {
 		return fmt.Errorf("make a folder: %w", err)
 	}
 	defer func() { err = errors.Join(err, os.RemoveAll(dir)) }()
-	bare, err := StartBareRaft(ctx, dir, b.Bare)
+	bare, err := StartBareRaft(dir, b.Bare)
 	if err != nil {
 		return fmt.Errorf("start bare raft: %w", err)
 	}
@@ -77,14 +78,13 @@ func (b *bench) writes(ctx context.Context) (err error) {
 			if err != nil {
 				return err
 			}
-			w := WritePass{Clients: l.clients, Face: l.face}
-			if w.Rate, err = b.ours(ctx, l, uint64(pass)); err != nil {
+			w, err := b.ours(ctx, l, uint64(pass))
+			if err != nil {
 				return err
 			}
-			if w.Bare, err = b.bare(ctx, bare, l.clients, size); err != nil {
-				return err
+			if w.Bare, err = bare.Write(ctx, BareLoad{l.clients, size, b.Warm, b.WriteTime}); err != nil {
+				return fmt.Errorf("bare raft: %w", err)
 			}
-			w.Ratio = w.PerSecond / w.Bare.PerSecond
 			b.report.Writes = append(b.report.Writes, w)
 		}
 	}
@@ -124,29 +124,28 @@ func (b *bench) templates(seed uint64, n int) ([][]float32, error) {
 }
 
 // ours writes to the leader over REST.
-func (b *bench) ours(ctx context.Context, l load, seed uint64) (Rate, error) {
+func (b *bench) ours(ctx context.Context, l load, seed uint64) (w WritePass, _ error) {
 	leader, err := b.c.Leader(ctx)
 	if err != nil {
-		return Rate{}, err
+		return w, err
 	}
 	list, err := b.entries(seed*1000+uint64(l.clients), bodies, l.face)
 	if err != nil {
-		return Rate{}, err
+		return w, err
 	}
 	if _, _, err := b.hammer(ctx, leader, l.clients, list, b.Warm); err != nil {
-		return Rate{}, err
+		return w, err
 	}
 	var times []time.Duration
 	var failed int
-	seconds, used, err := measureCPU(b.listPIDs(leader), func() (err error) {
+	seconds, used, err := measureCPU(append([]int{b.c.PID(leader)}, otherPIDs(b.c, leader)...), func() (err error) {
 		times, failed, err = b.hammer(ctx, leader, l.clients, list, b.WriteTime)
 		return err
 	})
 	if err != nil {
-		return Rate{}, err
+		return w, err
 	}
-	rate, cost := float64(len(times))/seconds, divideCost(used[0], used[1:], len(times))
-	return Rate{Seconds: seconds, PerSecond: rate, Failed: failed, Latency: eval.Summarise(times), Cost: cost}, nil
+	return WritePass{Clients: l.clients, Face: l.face, Rate: makeRate(times, failed, seconds), Cost: divideCost(used, len(times))}, nil
 }
 
 // entries makes requests for made-up entries.
@@ -190,29 +189,6 @@ func (b *bench) hammer(ctx context.Context, node, clients int, list [][]byte, du
 		return nil, 0, fmt.Errorf("no write went through: %w", last)
 	}
 	return times, fails, ctx.Err()
-}
-
-// bare writes to bare raft.
-func (b *bench) bare(ctx context.Context, c *BareRaft, clients, size int) (Rate, error) {
-	if _, err := c.Write(ctx, BareLoad{Clients: clients, Bytes: size, Millis: b.Warm.Milliseconds()}); err != nil {
-		return Rate{}, fmt.Errorf("bare raft: %w", err)
-	}
-	var res BareResult
-	_, used, err := measureCPU(c.PIDs(), func() (err error) {
-		res, err = c.Write(ctx, BareLoad{Clients: clients, Bytes: size, Millis: b.WriteTime.Milliseconds()})
-		return err
-	})
-	if err != nil {
-		return Rate{}, fmt.Errorf("bare raft: %w", err)
-	}
-	if res.Writes == 0 {
-		return Rate{}, errors.New("bare raft wrote nothing")
-	}
-	r := Rate{Seconds: res.Seconds, PerSecond: float64(res.Writes) / res.Seconds, Failed: res.Failed, Latency: res.Latency}
-	// The leader is the one that used most: the clients are in it.
-	slices.SortFunc(used, func(x, y CPU) int { return cmp.Compare(y.total(), x.total()) })
-	r.Cost = divideCost(CPU{}, used, res.Writes)
-	return r, nil
 }
 
 // otherPIDs are the processes of the running nodes but one.

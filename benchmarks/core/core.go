@@ -50,8 +50,7 @@ type Query struct {
 
 // Report is the content of core.json.
 type Report struct {
-	Machine eval.Machine `json:"machine"`
-	Names   []Query      `json:"names"`
+	Names []Query `json:"names"`
 	// Photos are the queries of all passes, PhotoPasses each pass alone.
 	Photos      []Query     `json:"photos"`
 	PhotoPasses []PhotoPass `json:"photo_passes"`
@@ -67,7 +66,7 @@ type Report struct {
 // Run measures everything. It takes some minutes, needs the binary, and leaves
 // nothing behind.
 func Run(ctx context.Context, opt Options) (*Report, error) {
-	r := &Report{Machine: eval.ThisMachine(time.Now())}
+	r := &Report{}
 	b := &bench{Options: opt, report: r, model: models.DlibModel}
 	if err := b.onFreshCluster(ctx, 3, b.queries); err != nil {
 		return nil, err
@@ -86,7 +85,7 @@ func Run(ctx context.Context, opt Options) (*Report, error) {
 
 // RunRecommended measures only the portrait and the memory with the recommended models.
 func RunRecommended(ctx context.Context, opt Options) (*Report, error) {
-	r := &Report{Machine: eval.ThisMachine(time.Now())}
+	r := &Report{}
 	b := &bench{Options: opt, report: r}
 	err := b.measurePair(ctx)
 	r.Goals = judgeRecommended(r, r.passes(0))

@@ -21,22 +21,9 @@ func (b *bench) fill(ctx context.Context, size int) error {
 		return err
 	}
 	names := eval.Names(uint64(size)+7, n)
-	leader, err := b.cluster.Leader(ctx)
-	if err != nil {
+	entry := func(i int) map[string]any { return benchmarks.MakeEntry(names[i], draw(), b.model) }
+	if _, err := benchmarks.Import(ctx, b.cluster, fmt.Sprint("bench-", size), n, entry); err != nil {
 		return err
-	}
-	path := fmt.Sprintf("/v1/imports/bench-%d/entries", size)
-	for at := 0; at < n; at += benchmarks.ImportLines {
-		body := benchmarks.EncodeImport(at, n, func(i int) map[string]any { return benchmarks.MakeEntry(names[i], draw(), b.model) })
-		var out struct {
-			Rejected int `json:"rejected"`
-		}
-		if err := benchmarks.Call(ctx, b.cluster, leader, "POST", path, body, &out); err != nil {
-			return err
-		}
-		if out.Rejected > 0 {
-			return fmt.Errorf("%d lines were rejected", out.Rejected)
-		}
 	}
 	b.entries = size
 	return nil

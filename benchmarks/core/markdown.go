@@ -12,7 +12,6 @@ import (
 // Markdown gives the section of the area's page in docs/benchmarks.
 func (r *Report) Markdown() string {
 	var b eval.Page
-	b.WriteString(r.Machine.Heading("Results", "make bench-core"))
 	b.Head("query | entries | p50 | p99 | node p50 | node p99 | rank 1")
 	stages := ""
 	for _, q := range slices.Concat(r.Names, r.Photos) {

@@ -6,6 +6,7 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/prometheus/procfs"
 	"golang.org/x/sys/unix"
 
 	"vigie/matcher/eval"
@@ -67,25 +68,14 @@ func pin(pid, n int) error {
 		return err
 	}
 	for _, p := range pids {
-		if err := hold(p, &set); err != nil {
-			return err
-		}
-	}
-	return nil
-}
-
-func hold(pid int, set *unix.CPUSet) error {
-	threads, err := os.ReadDir(fmt.Sprintf("/proc/%d/task", pid))
-	if err != nil {
-		return fmt.Errorf("list the threads: %w", err)
-	}
-	for _, t := range threads {
-		tid, err := strconv.Atoi(t.Name())
+		threads, err := procfs.AllThreads(p)
 		if err != nil {
-			continue
+			return fmt.Errorf("list the threads: %w", err)
 		}
-		if err := unix.SchedSetaffinity(tid, set); err != nil && err != unix.ESRCH { // it may have ended
-			return fmt.Errorf("hold a thread: %w", err)
+		for _, t := range threads {
+			if err := unix.SchedSetaffinity(t.PID, &set); err != nil && err != unix.ESRCH { // it may have ended
+				return fmt.Errorf("hold a thread: %w", err)
+			}
 		}
 	}
 	return nil

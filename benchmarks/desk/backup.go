@@ -14,9 +14,9 @@ import (
 
 	"golang.org/x/sync/errgroup"
 
-	"vigie/benchmarks"
 	"vigie/cluster/store/seal"
 	"vigie/matcher/eval"
+	"vigie/matcher/eval/evalnames"
 )
 
 // writeInterval is the pause between two new entries while searches are timed.
@@ -42,11 +42,8 @@ type BackupPass struct {
 
 // BackupReport is the result of MeasureBackup.
 type BackupReport struct {
-	Entries int `json:"entries"`
-	// TextIndex is how long after the import the text index was ready, and Drafts the time to list the drafts.
-	TextIndex time.Duration `json:"text_index_ns"`
-	Drafts    time.Duration `json:"drafts_ns"`
-	Passes    []BackupPass  `json:"passes"`
+	Entries int          `json:"entries"`
+	Passes  []BackupPass `json:"passes"`
 }
 
 // listState is a raft index with the hash of the state there, as stamps and backups give it.
@@ -66,19 +63,17 @@ type nodeStatus struct {
 // MeasureBackup times searches under write load, with and without a backup of the node. It fails if a search does, or if
 // a backup has another state hash than the node had at its index.
 func MeasureBackup(ctx context.Context, o BackupOptions) (report *BackupReport, err error) {
-	s, list, err := drawList(o.Names, o.Seed, o.Entries)
+	officials, err := evalnames.ReadOfficials(o.Names)
 	if err != nil {
 		return nil, err
 	}
-	n, err := startWithList(ctx, o.Binary, list)
+	s := &stream{r: rand.New(rand.NewPCG(o.Seed, 0)), names: officials}
+	n, err := startWithList(ctx, o.Binary, s, o.Entries)
 	if err != nil {
 		return nil, err
 	}
 	defer func() { err = errors.Join(err, n.close()) }()
 	report = &BackupReport{Entries: o.Entries}
-	if report.TextIndex, report.Drafts, err = n.timeAfterImport(ctx); err != nil {
-		return nil, err
-	}
 	for range o.Passes {
 		var pass BackupPass
 		if pass.Usual, _, err = n.timeSearches(ctx, s, func() error { time.Sleep(o.Usual); return nil }); err != nil {
@@ -99,17 +94,6 @@ func MeasureBackup(ctx context.Context, o BackupOptions) (report *BackupReport, 
 		report.Passes = append(report.Passes, pass)
 	}
 	return report, nil
-}
-
-// timeAfterImport waits for the text index, and lists the drafts, of which there are none.
-func (n *node) timeAfterImport(ctx context.Context) (textIndex, drafts time.Duration, err error) {
-	start, search := time.Now(), object{"text": "specimen", "purpose": "test", "reason": "benchmark"}
-	if err := benchmarks.CallPatiently(ctx, n.cluster, 0, "POST", "/v1/entries/search", search, nil); err != nil {
-		return 0, 0, err
-	}
-	textIndex, start = time.Since(start), time.Now()
-	err = n.call(ctx, n.cluster.Admin.Key, "GET", "/v1/entries?status=draft", nil, &object{})
-	return textIndex, time.Since(start), err
 }
 
 // timeSearches searches and writes for as long as beside runs. It also returns the states that the node was seen in.
@@ -176,24 +160,13 @@ func (n *node) backUp(ctx context.Context, binary string, pass *BackupPass) (lis
 	return made.listState, errors.Join(err, os.Remove(file))
 }
 
-// Goals judges the slowest searches.
-func (r *BackupReport) Goals() []eval.Goal {
-	var ratios []float64
-	for _, p := range r.Passes {
-		ratios = append(ratios, p.During.P99/p.Usual.P99)
-	}
-	name := fmt.Sprintf("search p99 during a backup over the usual, %d entries", r.Entries)
-	return []eval.Goal{eval.Goal{What: name, Want: 2, AtMost: true, Unit: "x"}.Judge(ratios...)}
-}
-
 // Markdown lists the passes.
 func (r *BackupReport) Markdown() string {
 	var b eval.Page
-	b.Head("usual p50, p99 (ms) | during a backup | searches during it | backup")
+	b.Head(fmt.Sprintf("among %d entries: usual p50, p99 (ms) | during a backup | searches during it | backup", r.Entries))
 	for _, p := range r.Passes {
 		b.Rowf("%.1f, %.1f | %.1f, %.1f | %d | %.0f s, %d MB",
 			p.Usual.P50, p.Usual.P99, p.During.P50, p.During.P99, p.During.Count, p.Took.Seconds(), p.Bytes/1e6)
 	}
-	return b.String() + fmt.Sprintf("\nThe text index was ready %.0f s after the import. Listing the drafts took %d ms.\n",
-		r.TextIndex.Seconds(), r.Drafts.Milliseconds())
+	return b.String()
 }

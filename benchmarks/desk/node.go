@@ -1,11 +1,10 @@
 package desk
 
 import (
-	"bytes"
 	"context"
 	"encoding/json"
+	"errors"
 	"fmt"
-	"net/http"
 	"time"
 
 	"vigie/benchmarks"
@@ -24,10 +23,6 @@ type node struct {
 	faces   encoders
 	// index is that of the last write; searches wait for it.
 	index uint64
-	// takesCannotAnswer is false for a release that refuses the field cannot_answer.
-	takesCannotAnswer bool
-	// takesQuality is the same for the quality of a template.
-	takesQuality bool
 }
 
 // lead is what the benchmark reads of an answer.
@@ -122,28 +117,6 @@ func (n *node) adoptCalibration(ctx context.Context, file []byte) error {
 	}
 }
 
-// detectCannotAnswer finds out whether the node takes the field cannot_answer.
-func (n *node) detectCannotAnswer(ctx context.Context) error {
-	probe := object{
-		"names": []object{{"full": "Specimen"}}, "purpose": "test", "reason": "benchmark",
-		"cannot_answer": []string{watchlist.SettleParentsOfTraveller},
-	}
-	err := n.call(ctx, n.cluster.Admin.Key, "POST", "/v1/match", probe, nil)
-	n.takesCannotAnswer = err == nil
-	if benchmarks.HasStatus(err, http.StatusBadRequest, http.StatusUnprocessableEntity) {
-		return nil
-	}
-	return err
-}
-
-// detectQuality finds out whether the node takes the quality of a template.
-func (n *node) detectQuality(ctx context.Context) error {
-	var contract json.RawMessage
-	err := n.call(ctx, n.cluster.Admin.Key, "GET", "/openapi.json", nil, &contract)
-	n.takesQuality = bytes.Contains(contract, []byte(watchlist.ComponentUnified))
-	return err
-}
-
 // makeKey makes an API key of a role.
 func (n *node) makeKey(ctx context.Context, role string) (string, error) {
 	var made struct {
@@ -213,7 +186,7 @@ func (n *node) entryOf(p listedPerson) object {
 	}
 	if p.face != nil {
 		template := n.faces.template(p.face.reference)
-		if n.takesQuality && p.face.quality > 0 {
+		if p.face.quality > 0 {
 			template["quality"] = p.face.quality
 		}
 		e["faces"] = []object{{"template": template}}
@@ -263,4 +236,20 @@ func (n *node) search(ctx context.Context, key string, p papers) (l lead, err er
 	}
 	err = n.call(ctx, key, "POST", "/v1/match", probe, &l)
 	return l, err
+}
+
+// startWithList starts a node without a second encoder, and enrols so many persons of a stream. The caller closes the node.
+func startWithList(ctx context.Context, binary string, s *stream, entries int) (*node, error) {
+	list := make([]listedPerson, entries)
+	for i := range list {
+		list[i] = s.drawListed()
+	}
+	n, err := startNode(ctx, binary, dlibAlone(), nil)
+	if err != nil {
+		return nil, err
+	}
+	if err := n.enrol(ctx, list); err != nil {
+		return nil, errors.Join(err, n.close())
+	}
+	return n, nil
 }

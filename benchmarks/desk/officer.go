@@ -64,8 +64,7 @@ func (v *visit) answer(l lead) error {
 	return nil
 }
 
-// check plays the officer, who searches and answers until the node asks no more. A node that does not take cannot_answer
-// leaves such a question open.
+// check plays the officer, who searches and answers until the node asks no more.
 func (n *node) check(ctx context.Context, key string, v *visit) (err error) {
 	if v.first, err = n.search(ctx, key, v.papers); err != nil {
 		return err
@@ -81,9 +80,6 @@ func (n *node) check(ctx context.Context, key string, v *visit) (err error) {
 	for err == nil && v.last.Outcome == watchlist.OutcomeNeedMore {
 		if err := v.answer(v.last); err != nil {
 			return err
-		}
-		if len(v.cannotAnswer) > 0 && !n.takesCannotAnswer {
-			return nil
 		}
 		v.last, err = n.search(ctx, key, v.papers)
 	}

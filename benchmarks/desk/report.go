@@ -23,8 +23,6 @@ type Report struct {
 type series struct {
 	Names  string  `json:"names"`
 	Target float64 `json:"target_fpir,omitempty"`
-	// Release is always false.
-	Release bool `json:"release,omitempty"`
 }
 
 func (s series) String() string {
@@ -134,13 +132,6 @@ func (r *Report) Goals() []eval.Goal {
 	dated := each(func(row Row) Count { return Count{row.FullDate.N + row.Year.N, row.FullDate.Of + row.Year.Of} })
 	atMost := func(what string, want float64) eval.Goal { return eval.AtMost(what, want, eval.Share) }
 	atLeast := func(what string, want float64) eval.Goal { return eval.AtLeast(what, want, eval.Share) }
-	slower := func(what string, now, release float64) eval.Goal {
-		g := eval.Goal{What: "time of a search by papers over the earlier release, " + what, Want: 1.2, AtMost: true}
-		if release == 0 {
-			return g
-		}
-		return g.Judge(now / release)
-	}
 	goals := []eval.Goal{
 		r.judge(atMost("innocents asked", 0.10), usual, each(func(row Row) Count { return row.Asked })),
 		r.judge(atMost("innocents referred, by papers", 0.01), usual, innocent),
@@ -155,9 +146,6 @@ func (r *Report) Goals() []eval.Goal {
 		r.judge(atMost("a minority's innocents referred", 0.03), minority, innocent),
 		r.judge(atLeast("found, a minority's dated entries", 0.97), minority, dated),
 		r.judge(atMost("innocent young men referred", 0.015), youngMen, innocent),
-		slower("p50", r.Speed.Now.P50, r.Speed.Release.P50),
-		slower("p99", r.Speed.Now.P99, r.Speed.Release.P99),
-		slower("an officer's mean", r.Speed.OfficerNow, r.Speed.OfficerRelease),
 	}
 	for i, c := range hardCases {
 		if c.bound != nil {
@@ -245,13 +233,7 @@ func (r *Report) formatCases() string {
 	return "\n" + b.String()
 }
 
-// Markdown gives the tables and the time of a search, as far as they were measured.
-func (r *Report) Markdown() (text string) {
-	if len(r.Rows) > 0 {
-		text = r.tables(true) + r.formatCases() + fmt.Sprintf("\nSeed %d, %d rounds.\n", r.Seed, r.Rounds)
-	}
-	if r.Speed.Entries > 0 {
-		text += "\n" + r.Speed.format()
-	}
-	return text
+// Markdown gives the tables.
+func (r *Report) Markdown() string {
+	return r.tables(true) + r.formatCases() + fmt.Sprintf("\nSeed %d, %d rounds.\n", r.Seed, r.Rounds)
 }

@@ -16,7 +16,6 @@ func TestGoalsGoByTheWorstRow(t *testing.T) {
 			{series: series{Names: namesOfficials, Target: strictTarget}, Entries: 2000, Year: Count{50, 100}, Hidden: Count{1, 100}},
 			{series: series{Names: namesMinority}, Entries: 2000, Innocent: Count{19, 1000}, Year: Count{10, 100}},
 		},
-		Speed: Speed{Now: eval.Latency{P50: 2.75, P99: 20}, Release: eval.Latency{P50: 2.5, P99: 10}},
 	}
 	for what, want := range map[string]struct {
 		value   float64
@@ -26,8 +25,6 @@ func TestGoalsGoByTheWorstRow(t *testing.T) {
 		"minority's innocents": {0.019, true},
 		"with a year":          {0.96, true},
 		"hidden":               {0.01, false},
-		"p50":                  {1.1, true},
-		"p99":                  {2, false},
 	} {
 		found := 0
 		for _, g := range r.Goals() {

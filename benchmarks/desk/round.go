@@ -35,9 +35,6 @@ func (r *round) measure(ctx context.Context, rows []Row) (err error) {
 			return err
 		}
 	}
-	if err := errors.Join(r.node.detectCannotAnswer(ctx), r.node.detectQuality(ctx)); err != nil {
-		return err
-	}
 	for i := range rows {
 		if err := r.growList(ctx, rows[i].Entries); err != nil {
 			return err

@@ -14,8 +14,8 @@ import (
 
 // Options say what Run measures.
 type Options struct {
-	// Binary is the program to measure, Release the earlier one that its speed is held against.
-	Binary, Release string
+	// Binary is the program to measure.
+	Binary string
 	// Names is the folder of labelled names, Faces the templates of the test photos, or nil for a run on names alone.
 	Names string
 	Faces *evalfaces.Set

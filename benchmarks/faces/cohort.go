@@ -82,8 +82,7 @@ func (p Photo) needsCopies() bool {
 	return p.IsFirst && p.lot() < degradedBelow/3
 }
 
-// Load encodes portraits/GROUP/PERSON/PHOTO and press/PERSON/PHOTO. It asks the engine twice for each portrait, so the
-// engine should remember its answers.
+// Load encodes portraits/GROUP/PERSON/PHOTO and press/PERSON/PHOTO.
 func Load(ctx context.Context, engine evalfaces.Engine, portraits, press string) (*Cohort, error) {
 	pressPaths, err := filepath.Glob(filepath.Join(press, "*", "*.jpg"))
 	if err != nil || len(pressPaths) == 0 {

@@ -109,17 +109,6 @@ func TestBlend(t *testing.T) {
 	}
 }
 
-func TestRates(t *testing.T) {
-	bonaFide := []float64{0.9, 0.8, 0.7, 0.95, 0.6, 0.85, 0.75, 0.99, 0.65, 0.97}
-	limit := limitAt(bonaFide, 0.1)
-	if r := at(limit, bonaFide, []float64{0.5, 0.64, 0.8, 0.65}); limit != 0.65 || r.BPCER != 0.1 || r.APCER != 0.5 {
-		t.Errorf("%+v", r)
-	}
-	if limitAt(nil, 0.1) != 0 || below(nil, 1) != 0 || quantiles(nil) != [3]float64{} {
-		t.Error("nothing gives something")
-	}
-}
-
 // fakes stand in for the face engine: a template is the mean of the picture's
 // left and right half.
 type fakes struct{ refuse string }
@@ -171,20 +160,20 @@ func TestRun(t *testing.T) {
 	if err := os.WriteFile(filepath.Join(dir, "london_info.csv"), []byte(list), 0o600); err != nil {
 		t.Fatal(err)
 	}
-	r, err := MeasureMorphs(t.Context(), fakes{}, fakes{}, cal, MorphOptions{Portraits: dir, LLR: -0.3})
+	r, err := MeasureMorphs(t.Context(), fakes{}, fakes{}, cal, MorphOptions{Portraits: dir, Progress: func(string) {}})
 	if err != nil {
 		t.Fatal(err)
 	}
-	if r.Persons != 5 || r.Refused != 0 || r.Morphs < 2 || r.Groups["white"].Attacks != 2 || r.Groups["all"].Attacks != 2*r.Morphs || r.Listed.Attacks != 2*r.Morphs || r.Listed.BonaFide != 5 {
+	if r.Persons != 5 || r.Refused != 0 || r.Morphs < 2 || r.Limits[0].Attacks.Of != 2*r.Morphs || r.Noticed.Of != 2*r.Morphs || r.Doubted.Of != 5 {
 		t.Errorf("%+v", r)
 	}
-	if text := r.Markdown(); !strings.Contains(text, "| black | 3 |") || strings.Contains(text, "NaN") {
+	if text := r.Markdown(); !strings.Contains(text, "| BPCER 10 % |") || strings.Contains(text, "NaN") {
 		t.Error(text)
 	}
 	if err := os.Remove(filepath.Join(dir, "img_675", "smiling_front__004_03.jpg")); err != nil {
 		t.Fatal(err)
 	}
-	if _, err := MeasureMorphs(t.Context(), fakes{}, fakes{}, cal, MorphOptions{Portraits: dir}); err == nil {
+	if _, err := MeasureMorphs(t.Context(), fakes{}, fakes{}, cal, MorphOptions{Portraits: dir, Progress: func(string) {}}); err == nil {
 		t.Error("a missing picture went unnoticed")
 	}
 }

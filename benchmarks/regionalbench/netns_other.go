@@ -2,4 +2,6 @@
 
 package regionalbench
 
-func newGround() (ground, error) { return nil, errRights }
+import "errors"
+
+func enter(string) error { return errors.ErrUnsupported }

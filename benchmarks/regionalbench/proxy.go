@@ -8,11 +8,8 @@ import (
 	"sync"
 )
 
-// proxy passes connections on, and breaks them when it is cut. Relays and taps are made of it.
+// proxy passes connections on. A tap is made of it.
 type proxy struct {
-	mu        sync.Mutex
-	down      bool
-	open      map[net.Conn]bool
 	listeners []net.Listener
 	wg        sync.WaitGroup
 }
@@ -23,7 +20,7 @@ type wrapper func(near, far net.Conn) (net.Conn, net.Conn)
 // listen opens a port at a place that leads to the address to, and returns the port's address.
 func (p *proxy) listen(at place, to string, wrap wrapper) (addr string, err error) {
 	var l net.Listener
-	at.do(func() { l, err = net.Listen("tcp", at.host+":0") })
+	at.on(func() { l, err = net.Listen("tcp", at.host+":0") })
 	if err != nil {
 		return "", fmt.Errorf("listen for a partner: %w", err)
 	}
@@ -41,15 +38,11 @@ func (p *proxy) serve(conn net.Conn, at place, to string, wrap wrapper) {
 	defer conn.Close()
 	var up net.Conn
 	var err error
-	at.do(func() { up, err = net.Dial("tcp", to) })
+	at.on(func() { up, err = net.Dial("tcp", to) })
 	if err != nil {
 		return // the node is down: the partner tries another
 	}
 	defer up.Close()
-	defer p.release(conn, up)
-	if !p.hold(conn, up) {
-		return
-	}
 	pass := func(to, from net.Conn) {
 		_, _ = io.Copy(to, from) // an end is no fault
 		_, _ = conn.Close(), up.Close()
@@ -59,44 +52,12 @@ func (p *proxy) serve(conn net.Conn, at place, to string, wrap wrapper) {
 	pass(near, far)
 }
 
-func (p *proxy) cut(down bool) error {
-	p.mu.Lock()
-	defer p.mu.Unlock()
-	if p.down = down; down {
-		for c := range p.open {
-			_ = c.Close() // that is what a cut does
-		}
-	}
-	return nil
-}
-
-// hold notes connections that a cut breaks; false while the link is cut.
-func (p *proxy) hold(conns ...net.Conn) bool {
-	p.mu.Lock()
-	defer p.mu.Unlock()
-	if p.open == nil {
-		p.open = map[net.Conn]bool{}
-	}
-	for _, c := range conns {
-		p.open[c] = true
-	}
-	return !p.down
-}
-
-func (p *proxy) release(conns ...net.Conn) {
-	p.mu.Lock()
-	defer p.mu.Unlock()
-	for _, c := range conns {
-		delete(p.open, c)
-	}
-}
-
+// close closes the ports, and waits for the connections. They end with the nodes, so stop those first.
 func (p *proxy) close() error {
 	var errs []error
 	for _, l := range p.listeners {
 		errs = append(errs, l.Close())
 	}
-	errs = append(errs, p.cut(true))
 	p.wg.Wait()
 	return errors.Join(errs...)
 }

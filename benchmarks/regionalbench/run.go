@@ -5,13 +5,12 @@ import (
 	"errors"
 	"fmt"
 	"net/http"
-	"strings"
+	"os"
+	"strconv"
 	"sync"
-	"sync/atomic"
 	"time"
 
 	"vigie/benchmarks"
-	"vigie/matcher/eval"
 	"vigie/models"
 	"vigie/watchlist"
 )
@@ -34,24 +33,16 @@ type Options struct {
 	Lost time.Duration
 	// Kbit is the rate of the link after it, and Cuts how often it is cut then.
 	Kbit, Cuts int
-	// Loopback uses relays also where network namespaces are to be had.
-	Loopback bool
 	// Progress is told each step in one line.
 	Progress func(string)
 }
 
 // Report is the content of regional.json.
 type Report struct {
-	Machine eval.Machine `json:"machine"`
-	Goals   []eval.Goal  `json:"goals"`
-	// Ground says what lay between the countries.
-	Ground    string    `json:"ground"`
 	Nodes     int       `json:"nodes_per_country"`
 	Connected Connected `json:"connected"`
 	Silence   Silence   `json:"silence"`
 	Searches  []Search  `json:"searches"`
-	LoadAfter string    `json:"load_average_after"`
-	Seconds   float64   `json:"seconds"`
 }
 
 // The partners and what they may see. Entries of connected are of the one category that
@@ -75,12 +66,12 @@ type bench struct {
 	cal            *models.Calibration
 	sen, mali, gmb *country
 	// way is the link between Senegal and Mali.
-	way  link
+	way  *cable
 	taps map[*country]*tap
 	// marker is the id of an entry that is withdrawn in the silence.
 	marker string
 	// made counts the entries with a document of their own.
-	made atomic.Int64
+	made int
 
 	adding sync.Mutex // held while an entry of add is written
 	added  []string   // the entries of add that are not withdrawn, guarded by adding
@@ -92,17 +83,9 @@ func Run(ctx context.Context, opt Options) (r *Report, err error) {
 	if err != nil {
 		return nil, fmt.Errorf("read the calibration: %w", err)
 	}
-	begin := time.Now()
-	b := &bench{Options: opt, cal: cal, taps: map[*country]*tap{}, report: &Report{Machine: eval.ThisMachine(begin), Nodes: opt.Nodes}}
-	var g ground = &loopback{}
-	if !opt.Loopback {
-		if g, err = newGround(); err != nil {
-			opt.Progress(strings.ReplaceAll(err.Error(), "\n", "; "))
-			g = &loopback{}
-		}
-	}
+	b := &bench{Options: opt, cal: cal, taps: map[*country]*tap{}, report: &Report{Nodes: opt.Nodes}}
+	g := &namespaces{prefix: "vigie" + strconv.Itoa(os.Getpid()) + "-"}
 	defer func() { err = errors.Join(err, g.close()) }()
-	b.report.Ground = g.String()
 	defer func() { err = errors.Join(err, b.close()) }()
 	for _, step := range []struct {
 		name string
@@ -118,42 +101,33 @@ func Run(ctx context.Context, opt Options) (r *Report, err error) {
 			return nil, fmt.Errorf("%s: %w", step.name, err)
 		}
 	}
-	b.report.Goals = goals(b.report)
-	b.report.LoadAfter = eval.ThisMachine(time.Now()).LoadAvg
-	b.report.Seconds = time.Since(begin).Seconds()
 	return b.report, nil
 }
 
 func (b *bench) close() error {
 	var errs []error
-	for _, t := range b.taps {
-		errs = append(errs, t.close())
-	}
 	for _, x := range []*country{b.sen, b.mali, b.gmb} {
 		if x != nil {
 			errs = append(errs, x.close())
 		}
 	}
+	for _, t := range b.taps {
+		errs = append(errs, t.close())
+	}
 	return errors.Join(errs...)
 }
 
 // found starts the countries and pairs Senegal with both others.
-func (b *bench) found(ctx context.Context, g ground) error {
-	var wg sync.WaitGroup
-	errs := make([]error, 3)
-	for i, x := range []struct {
-		to   **country
-		code watchlist.Country
-	}{{&b.sen, "SEN"}, {&b.mali, "MLI"}, {&b.gmb, "GMB"}} {
+func (b *bench) found(ctx context.Context, g *namespaces) error {
+	countries, codes := []**country{&b.sen, &b.mali, &b.gmb}, []watchlist.Country{"SEN", "MLI", "GMB"}
+	for i, code := range codes {
 		p, err := g.place(i + 1)
 		if err != nil {
 			return err
 		}
-		wg.Go(func() { *x.to, errs[i] = found(ctx, b.Binary, x.code, b.Nodes, p) })
-	}
-	wg.Wait()
-	if err := errors.Join(errs...); err != nil {
-		return err
+		if *countries[i], err = found(ctx, b.Binary, code, b.Nodes, p); err != nil {
+			return err
+		}
 	}
 	policy := map[string]any{"revision": 0, "caveats": []any{}, "grants": []map[string]any{
 		{"partner": "MLI", "groups": []string{"identity", "templates"}},
@@ -172,7 +146,7 @@ func (b *bench) found(ctx context.Context, g ground) error {
 			return err
 		}
 		b.taps[x] = t
-		way, addresses, err := g.link(i+2, 1, addresses)
+		way, err := g.link(i+2, 1)
 		if err != nil {
 			return err
 		}
@@ -190,7 +164,8 @@ func (b *bench) found(ctx context.Context, g ground) error {
 func (b *bench) entry(category watchlist.Category, name string, template []float32) map[string]any {
 	number := plantedDocument
 	if category == rest { // there are many, and no two people have one document
-		number = fmt.Sprintf("%s%07d", number, b.made.Add(1))
+		b.made++
+		number = fmt.Sprintf("%s%07d", number, b.made)
 	}
 	e := benchmarks.MakeEntry(name, template, b.cal.Model())
 	e["category"], e["releasable_to"] = category, []string{"MLI", "GMB"}

@@ -3,7 +3,6 @@ package regionalbench
 import (
 	"cmp"
 	"context"
-	"encoding/json"
 	"fmt"
 	"net/http"
 	"sync"
@@ -29,7 +28,6 @@ type Silence struct {
 }
 
 const (
-	importers = 4
 	// outage is how long one cut of the link lasts.
 	outage = 2 * time.Second
 	// marker is the name of an entry that is withdrawn in the silence.
@@ -168,26 +166,9 @@ func (b *bench) write(ctx context.Context, batch string, n int) error {
 	if batch == "retired" {
 		names[0] = marker
 	}
-	var requests []json.RawMessage
-	for at := 0; at < n; at += benchmarks.ImportLines {
-		requests = append(requests, benchmarks.EncodeImport(at, n, func(i int) map[string]any {
-			return b.entry(rest, names[i], draw.Draw())
-		}))
+	ids, err := benchmarks.Import(ctx, b.sen.c, batch, n, func(i int) map[string]any { return b.entry(rest, names[i], draw.Draw()) })
+	if err == nil && batch == "retired" {
+		b.marker = ids[0]
 	}
-	return eval.RunQueue(importers, len(requests), func(i int) error {
-		var out struct {
-			Rejected int
-			Results  []benchmarks.ListedEntry
-		}
-		if err := b.sen.ask(ctx, 0, http.MethodPost, "/v1/imports/"+batch+"/entries", requests[i], &out); err != nil {
-			return err
-		}
-		if out.Rejected > 0 {
-			return fmt.Errorf("import: %d lines were rejected", out.Rejected)
-		}
-		if batch == "retired" && i == 0 {
-			b.marker = out.Results[0].ID
-		}
-		return nil
-	})
+	return err
 }

@@ -18,6 +18,7 @@ type tap struct {
 	proxy
 	// sealed is every byte of the link, plain the requests and answers of each connection.
 	sealed lockedBuffer
+	mu     sync.Mutex // mu guards plain.
 	plain  []*dialogue
 }
 

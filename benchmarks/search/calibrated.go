@@ -2,6 +2,7 @@ package search
 
 import (
 	"context"
+	"runtime"
 )
 
 // targetFPIR is the product's share of non-mated searches that may return
@@ -16,20 +17,10 @@ func (b *bench) searchDlib(n int) func(context.Context) error {
 		if err != nil {
 			return err
 		}
-		all, err := d.buildAll(n == b.Large, bestKernel())
-		if err != nil {
+		defer runtime.KeepAlive(d)
+		if err := b.compare(ctx, "dlib "+count(n), b.cal, bruteForce(d)); err != nil || n != b.Large {
 			return err
 		}
-		defer all.close()
-		c := comparison{name: "dlib " + count(n), data: d, truth: bruteForce(d), k: 10}
-		c.asked, err = recordSearches(ctx, all.on(1), b.cal, d)
-		if err != nil {
-			return err
-		}
-		if err := b.each(ctx, c, all.sides); err != nil || n != b.Large {
-			return err
-		}
-		b.memory(d, all)
-		return b.underLoad(ctx, d, all.on(2))
+		return b.underLoad(ctx, d)
 	}
 }

@@ -6,65 +6,88 @@ import (
 	"time"
 
 	"vigie/index/face"
+	"vigie/index/face/kernel"
+	"vigie/models"
 	"vigie/watchlist"
 )
 
 // kinds are the kinds of queries.
 var kinds = [2]string{"hit", "miss"}
 
-// comparison is what the contenders of one contest are asked.
-type comparison struct {
-	name    string
-	data    *data
-	truth   *truth
-	kind    string
-	k       int
-	tau     *float64 // nil for none
-	queries int      // of a pass; 0 for Options.Queries
-	// asked holds the matcher's searches, by kind and probe. Without it, the gallery is asked once, for k and tau.
-	asked map[string][][]watchlist.FaceQuery
-}
+// The names of the contenders.
+const (
+	oursName = "gallery"
+	// unboundedName is the gallery's search for the nearest, without the least score that the matcher gives it.
+	unboundedName = "gallery, no least score"
+	faissName     = "FAISS flat (AVX2)"
+	blasName      = "OpenBLAS"
+)
 
-func (c *comparison) row(contender string) Row {
-	return Row{Name: c.name, Space: c.data.label, N: c.data.n, K: c.k, Kind: c.kind, Contender: contender}
-}
+// nearestCount is how many faces a contender looks for if the matcher does not say.
+const nearestCount = 10
 
-// recallDone completes a row with the recall of the last pass, whose rows found holds.
-func (c *comparison) recallDone(found *[][]int64) func(*Row) {
-	return func(r *Row) {
-		at, first := c.truth.recall(c.kind, c.k, *found)
-		r.Recall, r.RecallAt1 = &at, &first
+// compare runs one contest on one core for each kind of query. The gallery answers all that the matcher asks for a face, with each
+// kernel that this processor runs. The peer makes one scan.
+func (b *bench) compare(ctx context.Context, name string, cal *models.Calibration, t *truth) error {
+	d := t.d
+	var galleries []*face.Gallery
+	for _, set := range kernel.Available() {
+		before := resident()
+		g, err := d.build(set, 1)
+		if err != nil {
+			return err
+		}
+		defer g.Close()
+		if galleries = append(galleries, g); len(galleries) == 1 && d.n == b.Large {
+			b.report.Memory = append(b.report.Memory, Memory{d.label, g.Stats().HotBytes, (resident() - before) / d.n})
+		}
 	}
-}
-
-// low is the least score that counts.
-func (c *comparison) low() float64 {
-	if c.tau == nil {
-		return -1e30
+	asked, err := recordSearches(ctx, galleries[0], cal, d)
+	if err != nil {
+		return err
 	}
-	return scoreAt(*c.tau)
-}
-
-// listSearches gives what the gallery is asked for one probe.
-func (c *comparison) listSearches(probe int) []watchlist.FaceQuery {
-	if c.asked != nil {
-		return c.asked[c.kind][probe]
+	if b.peers != nil {
+		if err := b.peers.load(d); err != nil {
+			return err
+		}
 	}
-	template := c.data.queries[c.kind].templates[probe]
-	return []watchlist.FaceQuery{{Template: template, Model: c.data.space.Model(), K: c.k, MinScore: c.low()}}
+	for _, kind := range kinds {
+		sides := []side{{oursName, b.askGallery(galleries[0], t, kind, asked[kind])}}
+		for i, set := range kernel.Available()[1:] {
+			sides = append(sides, side{oursName + " " + set.Name(), b.askGallery(galleries[i+1], t, kind, asked[kind])})
+		}
+		sides = append(sides, side{unboundedName, b.askGallery(galleries[0], t, kind, d.listUnbounded(kind))})
+		if b.peers != nil {
+			sides = append(sides, side{b.peers.name, b.peers.ask(t, kind)})
+		}
+		millis, err := contest(ctx, b.Passes, len(asked[kind]), sides)
+		if err != nil {
+			return err
+		}
+		for i, s := range sides {
+			b.report.Rows = append(b.report.Rows, Row{name, kind, s.name, millis[i]})
+			b.Progress(fmt.Sprintf("        %-32s %-4s %-24s %8.2f ms", name, kind, s.name, millis[i]))
+		}
+	}
+	return nil
 }
 
-// ours is the gallery as a contender, through its public Search. Every answer is compared with the brute force.
-func (c *comparison) ours(g *face.Gallery, label, kernel string) side {
-	s := side{row: c.row(label)}
-	s.row.Kernel = kernel
-	bad := new(int)
-	s.row.Differences = bad
-	s.pass = func(ctx context.Context, from, to int) (time.Duration, error) {
+// listUnbounded returns one search for each probe of a kind, with no least score.
+func (d *data) listUnbounded(kind string) (searches [][]watchlist.FaceQuery) {
+	for _, template := range d.queries[kind].templates {
+		searches = append(searches, []watchlist.FaceQuery{{Template: template, Model: d.space.Model(), K: nearestCount, MinScore: -1e30}})
+	}
+	return searches
+}
+
+// askGallery returns a pass that makes each probe's searches through the gallery's public Search. Every answer is compared with the
+// brute force.
+func (b *bench) askGallery(g *face.Gallery, t *truth, kind string, searches [][]watchlist.FaceQuery) pass {
+	return func(ctx context.Context, queries int) (time.Duration, error) {
 		var got []answer
 		start := time.Now()
-		for probe := from; probe < to; probe++ {
-			for _, q := range c.listSearches(probe) {
+		for probe, list := range searches[:queries] {
+			for _, q := range list {
 				matches, more, err := g.Search(ctx, q, nil)
 				if err != nil {
 					return 0, fmt.Errorf("search: %w", err)
@@ -73,9 +96,9 @@ func (c *comparison) ours(g *face.Gallery, label, kernel string) side {
 			}
 		}
 		took := time.Since(start)
-		n, err := c.truth.differences(c.kind, got)
-		*bad += n
+		wrong, err := t.differences(kind, got)
+		b.report.Answers += len(got)
+		b.report.Differences += wrong
 		return took, err
 	}
-	return s
 }

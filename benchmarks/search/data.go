@@ -179,9 +179,3 @@ func entryID(person int) watchlist.EntryID {
 }
 
 func faceID(photo int) string { return strconv.Itoa(photo + 1) }
-
-// scoreAt is the score of two rows at a distance.
-func scoreAt(distance float64) float64 { return 1 - distance*distance/2 }
-
-// distanceAt is the distance at a score.
-func distanceAt(score float64) float64 { return math.Sqrt(max(2-2*score, 0)) }

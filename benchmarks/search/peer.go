@@ -88,9 +88,6 @@ func (p *peers) do(format string, args ...any) ([]string, error) {
 
 // load shares a gallery's rows and queries: hits first, then misses.
 func (p *peers) load(d *data) error {
-	if p.data == d {
-		return nil
-	}
 	library, err := p.share("data", d.rows, d.dim)
 	if err != nil {
 		return err
@@ -124,14 +121,14 @@ func (p *peers) share(command string, v []float32, dim int) ([]string, error) {
 	return p.do("%s %s %d %d", command, file, len(v)/dim, dim)
 }
 
-// search runs queries of a kind and gives the time of the peer's own loop and
+// search runs the first queries of a kind and gives the time of the peer's own loop and
 // the rows that it found for each.
-func (p *peers) search(k int, kind string, from, to int) (time.Duration, [][]int64, error) {
+func (p *peers) search(k int, kind string, count int) (time.Duration, [][]int64, error) {
 	offset := 0
 	if kind == kinds[1] {
 		offset = len(p.data.queries[kinds[0]].rows)
 	}
-	words, err := p.do("search %d %d %d", k, offset+from, to-from)
+	words, err := p.do("search %d %d %d", k, offset, count)
 	if err != nil {
 		return 0, nil, err
 	}
@@ -141,25 +138,21 @@ func (p *peers) search(k int, kind string, from, to int) (time.Duration, [][]int
 			return 0, nil, fmt.Errorf("peers: search: %w", err)
 		}
 	}
-	if len(numbers) != 1+(to-from)*k {
-		return 0, nil, fmt.Errorf("peers: search: %d numbers for %d queries", len(numbers), to-from)
+	if len(numbers) != 1+count*k {
+		return 0, nil, fmt.Errorf("peers: search: %d numbers for %d queries", len(numbers), count)
 	}
-	var rows [][]int64
-	for i := 1; i < len(numbers); i += k {
-		rows = append(rows, numbers[i:i+k])
-	}
-	return time.Duration(numbers[0]), rows, nil
+	return time.Duration(numbers[0]), slices.Collect(slices.Chunk(numbers[1:], k)), nil
 }
 
-// peerSide is the peers' program as a contender.
-func (c *comparison) peerSide(p *peers) side {
-	s := side{row: c.row(p.name)}
-	var found [][]int64
-	s.pass = func(_ context.Context, from, to int) (time.Duration, error) {
-		d, rows, err := p.search(c.k, c.kind, from, to)
-		found = rows
-		return d, err
+// ask returns the peer's pass. It fails if the peer misses the nearest row, since its time would then mean nothing.
+func (p *peers) ask(t *truth, kind string) pass {
+	return func(_ context.Context, queries int) (time.Duration, error) {
+		took, found, err := p.search(nearestCount, kind, queries)
+		for i, rows := range found {
+			if !slices.Contains(rows, int64(t.best[kind][i][0].row)) {
+				return 0, fmt.Errorf("query %d misses the nearest row", i)
+			}
+		}
+		return took, err
 	}
-	s.done = c.recallDone(&found)
-	return s
 }

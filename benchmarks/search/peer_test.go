@@ -43,15 +43,15 @@ esac`)
 	if err := p.load(d); err != nil {
 		t.Fatal(err)
 	}
-	took, rows, err := p.search(3, "miss", 1, 3)
+	took, rows, err := p.search(3, "miss", 2)
 	if err != nil {
 		t.Fatal(err)
 	}
 	// Misses come after the three hits.
-	if diff := cmp.Diff([][]int64{{4, 7, -1}, {4, 8, 9}}, rows); diff != "" || took != 1500*time.Nanosecond {
+	if diff := cmp.Diff([][]int64{{3, 7, -1}, {3, 8, 9}}, rows); diff != "" || took != 1500*time.Nanosecond {
 		t.Errorf("took %v\n%s", took, diff)
 	}
-	if _, _, err := p.search(10, "miss", 1, 3); err == nil {
+	if _, _, err := p.search(10, "miss", 2); err == nil {
 		t.Error("too few rows in the answer must be an error")
 	}
 	if _, err := p.do("dance"); err == nil || !strings.Contains(err.Error(), "no such thing") {

@@ -29,9 +29,8 @@ func convertTemplates(groups []calibrate.Group, convert func([]float32) ([]float
 }
 
 // realData makes a gallery of labelled templates and asks it with probes, as a
-// search makes them of a photo; the second result is the number of queries of each
-// kind.
-func realData(space face.Space, label string, groups []calibrate.Group) (*data, int, error) {
+// search makes them of a photo.
+func realData(space face.Space, label string, groups []calibrate.Group) (*data, error) {
 	d := &data{space: space, label: label}
 	var hit, miss [][]float32
 	person := 0
@@ -55,10 +54,10 @@ func realData(space face.Space, label string, groups []calibrate.Group) (*data, 
 	d.n = len(d.owner)
 	queries := min(len(hit), len(miss))
 	if queries == 0 {
-		return nil, 0, fmt.Errorf("the real templates give %d hit and %d miss queries", len(hit), len(miss))
+		return nil, fmt.Errorf("the real templates give %d hit and %d miss queries", len(hit), len(miss))
 	}
 	if err := d.ask(hit[:queries], miss[:queries]); err != nil {
-		return nil, 0, err
+		return nil, err
 	}
-	return d, queries, d.projectAll()
+	return d, d.projectAll()
 }

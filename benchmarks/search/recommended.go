@@ -12,13 +12,6 @@ import (
 	"vigie/models/calibrate"
 )
 
-// The contenders beside the flat scan.
-const (
-	oursName  = "gallery"
-	faissName = "FAISS flat (AVX2)"
-	blasName  = "OpenBLAS"
-)
-
 // recommendedLabel names the space of the recommended models in the report.
 const recommendedLabel = "recommended"
 
@@ -63,12 +56,12 @@ func (b *bench) searchReal(ctx context.Context) error {
 	if b.composite == nil {
 		return nil
 	}
-	d, queries, err := realData(rawSpace{b.composite.calibration.Model()}, recommendedLabel, b.composite.groups)
+	d, err := realData(rawSpace{b.composite.calibration.Model()}, recommendedLabel, b.composite.groups)
 	if err != nil {
 		return err
 	}
-	name := fmt.Sprintf("%s, %d real templates", recommendedLabel, d.n)
-	return b.compareRecommended(ctx, comparison{name: name, data: d, truth: bruteForce(d), k: 10, queries: queries})
+	d.padTemplates(b.composite.calibration.Dim())
+	return b.compare(ctx, fmt.Sprintf("%s, %d real templates", recommendedLabel, d.n), b.composite.calibration, bruteForce(d))
 }
 
 // searchDrawn returns the step that searches n drawn templates. The large gallery is also loaded from its files.
@@ -82,12 +75,12 @@ func (b *bench) searchDrawn(n int) func(context.Context) error {
 			return err
 		}
 		scaleToUnitNorm(d)
-		c := comparison{name: recommendedLabel + " " + count(n), data: d, truth: bruteForce(d), k: 10}
-		if err := b.compareRecommended(ctx, c); err != nil || n != b.Large {
+		d.padTemplates(b.composite.calibration.Dim())
+		t := bruteForce(d)
+		if err := b.compare(ctx, recommendedLabel+" "+count(n), b.composite.calibration, t); err != nil || n != b.Large {
 			return err
 		}
-		_, threshold := b.composite.calibration.OperatingPoint(targetFPIR, n)
-		return b.reload(ctx, d, c.truth, distanceAt(threshold))
+		return b.reload(ctx, t)
 	}
 }
 
@@ -105,38 +98,3 @@ func scaleToUnitNorm(d *data) {
 		blas32.Scal(1/blas32.Nrm2(v), v)
 	}
 }
-
-// compareRecommended runs one contest on one core. The gallery answers all that the matcher asks for a face, and each
-// other contender makes one scan.
-func (b *bench) compareRecommended(ctx context.Context, c comparison) error {
-	c.data.padTemplates(b.composite.calibration.Dim())
-	all, err := c.data.buildAll(false, kernels()...)
-	if err != nil {
-		return err
-	}
-	defer all.close()
-	if c.data.n == b.Large {
-		b.memory(c.data, all)
-	}
-	c.asked, err = recordSearches(ctx, all.on(1), b.composite.calibration, c.data)
-	if err != nil {
-		return err
-	}
-	if b.peers != nil {
-		if err := b.peers.load(c.data); err != nil {
-			return err
-		}
-	}
-	return b.each(ctx, c, func(c *comparison) []side {
-		unbounded := *c
-		unbounded.asked = nil
-		sides := append(all.sides(c), unbounded.ours(all.on(1), unboundedName, bestKernel()))
-		if b.peers != nil {
-			sides = append(sides, c.peerSide(b.peers))
-		}
-		return sides
-	})
-}
-
-// unboundedName is the gallery's search for the ten nearest, without the least score that the matcher gives it.
-const unboundedName = "gallery, no least score"

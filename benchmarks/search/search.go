@@ -1,7 +1,6 @@
 package search
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -24,7 +23,7 @@ type Options struct {
 	Peers, Cache string
 	// Passes and Queries are of each row.
 	Passes, Queries int
-	// Medium and Large are the sizes of the drawn galleries; 100,000 and 1,000,000 make the rows that the goals speak of.
+	// Medium and Large are the sizes of the drawn galleries.
 	Medium, Large int
 	// Only runs just the steps whose name contains it; "" runs all.
 	Only string
@@ -37,18 +36,16 @@ type Options struct {
 
 // Report is the content of search.json.
 type Report struct {
-	Machine eval.Machine `json:"machine"`
-	// Stream is the bandwidth of reading memory.
-	Stream []Bandwidth `json:"stream"`
-	Rows   []Row       `json:"rows"`
-	Load   *LoadRun    `json:"load,omitempty"`
-	Memory []Memory    `json:"memory"`
-	Reload *Reload     `json:"reload,omitempty"`
-	Goals  []eval.Goal `json:"goals"`
+	Rows []Row `json:"rows"`
+	// Answers counts those of all galleries and passes, and Differences those of them that are not the brute force's, bit for bit.
+	Answers     int      `json:"answers"`
+	Differences int      `json:"differences"`
+	Load        LoadRun  `json:"load"`
+	Memory      []Memory `json:"memory"`
+	// ReloadSeconds is the median time until the large gallery answers from its files.
+	ReloadSeconds float64 `json:"reload_seconds"`
 	// Notes say what was left out, and why.
 	Notes []string `json:"notes"`
-	// Seconds is how long the whole run took.
-	Seconds float64 `json:"seconds"`
 }
 
 // bench is one run.
@@ -68,7 +65,7 @@ func Run(ctx context.Context, opt Options) (r *Report, err error) {
 	if err := os.MkdirAll(opt.Cache, 0o755); err != nil {
 		return nil, fmt.Errorf("make the cache folder: %w", err)
 	}
-	b := &bench{Options: opt, report: &Report{Machine: eval.ThisMachine(start)}}
+	b := &bench{Options: opt, report: &Report{}}
 	if b.cal, err = models.DefaultCalibration(); err != nil {
 		return nil, fmt.Errorf("read the calibration: %w", err)
 	}
@@ -84,7 +81,6 @@ func Run(ctx context.Context, opt Options) (r *Report, err error) {
 		name string
 		run  func(context.Context) error
 	}{
-		{"memory bandwidth", b.bandwidth},
 		{"populations", b.populations},
 		{"recommended, real", b.searchReal},
 		{"recommended, medium", b.searchDrawn(opt.Medium)},
@@ -104,28 +100,10 @@ func Run(ctx context.Context, opt Options) (r *Report, err error) {
 		}
 		runtime.GC()
 	}
-	b.report.Goals = goals(b.report)
-	b.report.Seconds = time.Since(start).Seconds()
 	return b.report, nil
 }
 
 func (b *bench) note(text string) {
 	b.report.Notes = append(b.report.Notes, text)
 	b.Progress("*** " + text)
-}
-
-// each runs a comparison on one core, for both kinds of queries.
-func (b *bench) each(ctx context.Context, c comparison, sides func(*comparison) []side) error {
-	for _, c.kind = range kinds {
-		one := c
-		rows, err := contest(ctx, b.Passes, cmp.Or(c.queries, b.Queries), sides(&one))
-		if err != nil {
-			return err
-		}
-		b.report.Rows = append(b.report.Rows, rows...)
-		for _, r := range rows {
-			b.Progress("        " + r.line())
-		}
-	}
-	return nil
 }

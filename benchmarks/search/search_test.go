@@ -19,8 +19,6 @@ import (
 	"vigie/watchlist"
 )
 
-func f64(v float64) *float64 { return &v }
-
 // tiny draws a small gallery.
 func tiny(t *testing.T, n, ask int) *data {
 	t.Helper()
@@ -35,38 +33,25 @@ func TestContestTakesTurnsAndCountsNoWarmUp(t *testing.T) {
 	var log []string
 	fake := func(name string, perQuery ...time.Duration) side {
 		passes := 0
-		return side{row: Row{Name: "x", Contender: name}, pass: func(_ context.Context, from, to int) (time.Duration, error) {
-			log = append(log, fmt.Sprint(name, to-from))
-			d := perQuery[passes] * time.Duration(to-from)
+		return side{name: name, pass: func(_ context.Context, queries int) (time.Duration, error) {
+			log = append(log, fmt.Sprint(name, queries))
+			d := perQuery[passes] * time.Duration(queries)
 			passes++
 			return d, nil
 		}}
 	}
-	us := time.Microsecond
-	rows, err := contest(t.Context(), 4, 50, []side{
-		fake("a", 1000*us, 2*us, 8*us, 4*us, 6*us), fake(flatName, 9000*us, 40*us, 30*us, 20*us, 90*us),
+	ms := time.Millisecond
+	millis, err := contest(t.Context(), 4, 50, []side{
+		fake("a", 1000*ms, 2*ms, 8*ms, 4*ms, 6*ms), fake("flat", 9000*ms, 40*ms, 30*ms, 20*ms, 90*ms),
 	})
 	if err != nil {
 		t.Fatal(err)
 	}
-	want := []Row{
-		{Name: "x", Contender: "a", MinUS: 2, MedianUS: 5, Passes: 4, Queries: 50, RatioFlatMin: f64(10), RatioFlatMedian: f64(7)},
-		{Name: "x", Contender: flatName, MinUS: 20, MedianUS: 35, Passes: 4, Queries: 50},
-	}
-	if d := cmp.Diff(want, rows); d != "" {
+	if d := cmp.Diff([]float64{5, 35}, millis); d != "" {
 		t.Error(d)
 	}
 	if got := fmt.Sprint(log); got != "[a4 flat4 a50 flat50 a50 flat50 a50 flat50 a50 flat50]" {
 		t.Errorf("turns: %s", got)
-	}
-}
-
-func TestRatioOfNothingIsNil(t *testing.T) {
-	if ratio(1, 0) != nil || ratio(math.NaN(), 1) != nil {
-		t.Error("a ratio that is no number must be nil")
-	}
-	if *ratio(3, 2) != 1.5 || median([]float64{3, 1}) != 2 || median([]float64{9, 1, 2}) != 2 {
-		t.Error("wrong ratio or median")
 	}
 }
 
@@ -101,7 +86,7 @@ func TestBruteForceIsTheNaiveScan(t *testing.T) {
 	tr := bruteForce(d)
 	for _, kind := range kinds {
 		for i, q := range d.queries[kind].rows {
-			for _, low := range []float64{-1, scoreAt(1), scoreAt(0.5)} {
+			for _, low := range []float64{-1, 0.5, 0.875} {
 				want, wantMore := naive(d, q, 10, low)
 				got, more, err := tr.want(kind, i, 10, low)
 				if err != nil {
@@ -148,60 +133,6 @@ func TestWantFailsWhenItCannotTell(t *testing.T) {
 	}
 }
 
-func TestRecall(t *testing.T) {
-	tr := &truth{best: map[string][][]ranked{"hit": {{{row: 1}, {row: 2}}, {{row: 3}, {row: 4}}}}}
-	at2, at1 := tr.recall("hit", 2, [][]int64{{2, 9}, {3, 4}})
-	if at2 != 0.75 || at1 != 0.5 {
-		t.Errorf("recall %v and %v, want 0.75 and 0.5", at2, at1)
-	}
-}
-
-func TestFlatSearchFindsTheNearestRows(t *testing.T) {
-	d := tiny(t, 3002, 4)
-	tr := bruteForce(d)
-	for i, q := range d.queries["miss"].rows {
-		got := flatSearch(q, d.rows, 10, math.MaxFloat32)
-		for j, h := range got {
-			if want := tr.best["miss"][i][j]; h.row != int64(want.row) {
-				t.Fatalf("query %d: rank %d is row %d, want %d", i, j, h.row, want.row)
-			}
-		}
-		if cut := flatSearch(q, d.rows, 10, got[4].d2*1.0001); len(cut) != 5 {
-			t.Errorf("query %d: %d rows within the distance of the fifth", i, len(cut))
-		}
-	}
-}
-
-func TestGoalsTakeTheWorseKindAndMissNothing(t *testing.T) {
-	row := func(name, who, kind string, us float64, bad *int) Row {
-		return Row{Name: name, Contender: who, Kind: kind, MinUS: us, MedianUS: 2 * us, Differences: bad, Passes: 1, Queries: 1}
-	}
-	zero, one := 0, 1
-	r := &Report{Rows: []Row{
-		row("recommended 1M", oursName, "hit", 10, &zero), row("recommended 1M", flatName, "hit", 300, nil),
-		row("recommended 1M", oursName, "miss", 10, &zero), row("recommended 1M", flatName, "miss", 40, nil),
-		row("recommended 1M", oursName+" avx2", "hit", 11, &zero), row("recommended 1M", oursName+" avx2", "miss", 12, &zero),
-		row("dlib 1M", oursName, "hit", 10, &zero), row("dlib 1M", flatName, "hit", 300, nil),
-	}}
-	by := map[string]eval.Goal{}
-	for _, g := range goals(r) {
-		by[g.What] = g
-	}
-	if g := by["recommended 1M, 1 thread: flat over gallery"]; g.Reached || *g.Value != 4 || *g.Best != 4 {
-		t.Errorf("the worse kind is x4 and misses x5: %+v", g)
-	}
-	if g := by["dlib 1M, 1 thread: flat over gallery"]; g.Reached || g.Value != nil {
-		t.Errorf("half a measurement is none: %+v", g)
-	}
-	if g := (judge{r}).differences(); !g.Reached {
-		t.Errorf("no answer differs: %+v", g)
-	}
-	r.Rows[0].Differences = &one
-	if g := (judge{r}).differences(); g.Reached || *g.Value != 1 {
-		t.Errorf("one answer differs: %+v", g)
-	}
-}
-
 // TestStepsOnSmallGalleries runs steps as make bench-search does, without peers,
 // and asks for exact answers and a report that can be written.
 func TestStepsOnSmallGalleries(t *testing.T) {
@@ -225,26 +156,19 @@ func TestStepsOnSmallGalleries(t *testing.T) {
 		},
 		cal: cal, fitted: p, composite: both, report: &Report{},
 	}
-	for _, step := range []func(context.Context) error{b.bandwidth, b.searchReal, b.searchDrawn(b.Large), b.searchDlib(b.Large)} {
+	for _, step := range []func(context.Context) error{b.searchReal, b.searchDrawn(b.Large), b.searchDlib(b.Large)} {
 		if err := step(t.Context()); err != nil {
 			t.Fatal(err)
 		}
 	}
-	b.report.Goals = goals(b.report)
-	if g := (judge{b.report}).differences(); !g.Reached {
-		t.Errorf("%+v", g)
-	}
-	if l := b.report.Load; l == nil || l.Applied != loadSlices*100 || l.Alone.Count != loadSlices*4 || l.Unseen != 0 {
-		t.Errorf("the run with inserts: %+v", l)
-	}
-	if r := b.report.Reload; r == nil || r.Differences != 0 || r.Bytes < 1000*512 {
-		t.Errorf("the files: %+v", r)
+	if r := b.report; r.Answers == 0 || r.Differences != 0 || len(r.Load.Ratios) != loadSlices || r.ReloadSeconds == 0 {
+		t.Errorf("%+v", r)
 	}
 	if _, err := json.Marshal(b.report); err != nil {
 		t.Errorf("the report can't be written: %v", err)
 	}
 	text := b.report.Markdown()
-	for _, want := range []string{"| figure | measured |", "| recommended 1k |", "| dlib 1k |", "| exact |", "Inserting"} {
+	for _, want := range []string{"| recommended 1k |", "| dlib 1k |", " 0 differ", "inserts a second", "from its files"} {
 		if !bytes.Contains([]byte(text), []byte(want)) {
 			t.Errorf("the section lacks %q", want)
 		}

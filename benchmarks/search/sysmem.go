@@ -16,19 +16,10 @@ func resident() int {
 // Memory is what a gallery holds per template, in bytes.
 type Memory struct {
 	Space string `json:"space"`
-	N     int    `json:"n"`
 	// Hot is what a search may stream of every template, without the template
 	// itself: all codes.
 	Hot int `json:"hot_bytes"`
 	// Resident is what the process grew by when the gallery was built: codes,
 	// the template, whose it is, and the writer's bookkeeping; 0 when unknown.
-	Resident float64 `json:"resident_bytes"`
-}
-
-// memory records what a gallery holds.
-func (b *bench) memory(d *data, all *galleries) {
-	s := all.on(1).Stats()
-	b.report.Memory = append(b.report.Memory, Memory{
-		Space: d.label, N: d.n, Hot: s.HotBytes, Resident: float64(all.resident) / float64(d.n),
-	})
+	Resident int `json:"resident_bytes"`
 }

@@ -3,12 +3,9 @@ package search
 import (
 	"cmp"
 	"fmt"
-	"math"
-	"runtime"
 	"slices"
-	"sync"
 
-	"vigie/benchmarks/search/flat"
+	"vigie/matcher/eval"
 	"vigie/watchlist"
 )
 
@@ -28,55 +25,29 @@ type truth struct {
 	best map[string][][]ranked
 }
 
-// bruteForce scores all rows with every query in float32, and those that may
-// belong to the best in float64: sum over the dimensions, in order, of the
+// bruteForce scores all rows with every query in float64: sum over the dimensions, in order, of the
 // squared difference, no fused multiply-add. It shares no code with the gallery.
 func bruteForce(d *data) *truth {
 	t := &truth{d: d, best: map[string][][]ranked{}}
 	for kind, qs := range d.queries {
 		best := make([][]ranked, len(qs.rows))
-		var wg sync.WaitGroup
-		workers := runtime.GOMAXPROCS(0)
-		for w := range workers {
-			wg.Go(func() {
-				near := make([]float32, d.n)
-				for i := w; i < len(best); i += workers {
-					best[i] = rank(d, qs.rows[i], near)
-				}
-			})
-		}
-		wg.Wait()
+		_ = eval.RunOnAllCores(len(best), func(i int) error {
+			best[i] = rank(d, qs.rows[i])
+			return nil
+		})
 		t.best[kind] = best
 	}
 	return t
 }
 
-// rank gives the best rows of one query; near is room for all distances.
-func rank(d *data, q, near []float32) []ranked {
-	flat.Best().Distances(q, d.rows, d.dim, near)
-	limit := cut(near, truthRows)
-	var out []ranked
-	for i, v := range near {
-		if v <= limit {
-			out = append(out, ranked{int32(i), exactScore(q, d.row(i))})
-		}
+// rank gives the best rows of one query. Of equal scores, the earlier row comes first.
+func rank(d *data, q []float32) []ranked {
+	all := make([]ranked, d.n)
+	for i := range all {
+		all[i] = ranked{int32(i), exactScore(q, d.row(i))}
 	}
-	slices.SortFunc(out, func(a, b ranked) int {
-		return cmp.Or(cmp.Compare(b.score, a.score), cmp.Compare(a.row, b.row))
-	})
-	return out[:min(len(out), truthRows)]
-}
-
-// cut gives a squared distance in float32 that the n nearest rows cannot exceed:
-// the n-th smallest, and a margin above the rounding of 512 summands.
-func cut(distances []float32, n int) float32 {
-	best := nearest{k: n}
-	for _, v := range distances {
-		if v < best.limit(math.MaxFloat32) {
-			best.offer(near{d2: v})
-		}
-	}
-	return best.limit(math.MaxFloat32)*(1+2e-4) + 1e-30
+	slices.SortFunc(all, func(a, b ranked) int { return cmp.Or(cmp.Compare(b.score, a.score), cmp.Compare(a.row, b.row)) })
+	return slices.Clone(all[:min(d.n, truthRows)])
 }
 
 // exactScore is the gallery's score by definition.
@@ -142,23 +113,4 @@ func (t *truth) differences(kind string, got []answer) (int, error) {
 		}
 	}
 	return bad, nil
-}
-
-// recall gives the share of the k nearest rows that are among the rows returned
-// for each query, and how often the nearest is.
-func (t *truth) recall(kind string, k int, got [][]int64) (atK, at1 float64) {
-	for i, rows := range got {
-		found := 0
-		list := t.best[kind][i]
-		for j, r := range list[:min(k, len(list))] {
-			if slices.Contains(rows, int64(r.row)) {
-				found++
-				if j == 0 {
-					at1++
-				}
-			}
-		}
-		atK += float64(found) / float64(min(k, len(list)))
-	}
-	return atK / float64(len(got)), at1 / float64(len(got))
 }

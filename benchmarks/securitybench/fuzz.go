@@ -29,8 +29,7 @@ import (
 // FuzzReport is the content of security-requests.json: what a node answered to requests made
 // at random from its own contract.
 type FuzzReport struct {
-	Machine eval.Machine `json:"machine"`
-	Goals   []eval.Goal  `json:"goals"`
+	Goals []eval.Goal `json:"goals"`
 	// Strangers had no credential or a made-up one, Holders the administrator's.
 	Strangers int `json:"requests_of_strangers"`
 	Holders   int `json:"requests_of_an_administrator"`
@@ -47,22 +46,18 @@ type FuzzReport struct {
 	Served   []string `json:"served_to_strangers,omitempty"`
 	Leaks    []string `json:"leaks,omitempty"`
 	// Panics counts them in the node's log; Ended tells that the node's process ended.
-	Panics    int     `json:"panics"`
-	Ended     bool    `json:"node_ended"`
-	LoadAfter string  `json:"load_average_after"`
-	Seconds   float64 `json:"seconds"`
+	Panics int  `json:"panics"`
+	Ended  bool `json:"node_ended"`
 }
 
 // RunRequests sends opt.Requests to a new node, or as many as opt.Within allows.
 func RunRequests(ctx context.Context, opt Options) (*FuzzReport, error) {
-	begin := time.Now()
-	b, r := &bench{Options: opt}, &FuzzReport{Machine: eval.ThisMachine(begin), Status: map[int]int{}, Busy: map[string]int{}}
+	b, r := &bench{Options: opt}, &FuzzReport{Status: map[int]int{}, Busy: map[string]int{}}
 	err := inFolder(ctx, func(ctx context.Context, dir string) error { return b.fuzz(ctx, dir, r) })
 	if err != nil {
 		return nil, fmt.Errorf("requests at random: %w", err)
 	}
 	r.Goals = r.goals()
-	r.LoadAfter, r.Seconds = eval.ThisMachine(time.Now()).LoadAvg, time.Since(begin).Seconds()
 	return r, nil
 }
 
@@ -322,7 +317,6 @@ func (f *FuzzReport) goals() []eval.Goal {
 // Markdown gives the section of the area's page in docs/benchmarks.
 func (f *FuzzReport) Markdown() string {
 	var b strings.Builder
-	b.WriteString(f.Machine.Heading("Random requests", "make bench-security"))
 	b.WriteString(eval.GoalTable(f.Goals))
 	fmt.Fprintf(&b, "\nAnswers by status: %s.", counts(f.Status))
 	if len(f.Busy) > 0 {

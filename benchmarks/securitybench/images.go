@@ -22,8 +22,7 @@ const attackers = 4
 // ImageReport is the content of security-images.json: what a node did with photos that were
 // made to break what decodes them.
 type ImageReport struct {
-	Machine eval.Machine `json:"machine"`
-	Goals   []eval.Goal  `json:"goals"`
+	Goals []eval.Goal `json:"goals"`
 	// Sent counts the spoilt photos that were answered, Status the answers by status, 0 for
 	// none.
 	Sent   int         `json:"sent"`
@@ -35,19 +34,16 @@ type ImageReport struct {
 	// Sound is how long another user's search by photo took while as many clients sent the
 	// same photos whole, Hostile while they sent them spoilt. Failed counts that user's
 	// searches without a lead.
-	Sound     eval.Latency `json:"others_beside_sound_photos"`
-	Hostile   eval.Latency `json:"others_beside_spoilt_photos"`
-	Failed    int          `json:"others_failed"`
-	LoadAfter string       `json:"load_average_after"`
-	Seconds   float64      `json:"seconds"`
+	Sound   eval.Latency `json:"others_beside_sound_photos"`
+	Hostile eval.Latency `json:"others_beside_spoilt_photos"`
+	Failed  int          `json:"others_failed"`
 }
 
 // RunImages sends count spoilt copies of pictures, or as many as opt.Within allows, to a node
 // with the face engine. Before that it sends them whole for a quarter of that time at most.
 func RunImages(ctx context.Context, opt Options, pictures [][]byte, count int) (*ImageReport, error) {
-	begin := time.Now()
 	b := &bench{Options: opt}
-	r := &ImageReport{Machine: eval.ThisMachine(begin), Status: map[int]int{}}
+	r := &ImageReport{Status: map[int]int{}}
 	err := inFolder(ctx, func(ctx context.Context, dir string) (err error) {
 		c, err := b.start(ctx, dir, 1)
 		if err != nil {
@@ -77,7 +73,6 @@ func RunImages(ctx context.Context, opt Options, pictures [][]byte, count int) (
 		r.Sent += n
 	}
 	r.Goals = r.goals()
-	r.LoadAfter, r.Seconds = eval.ThisMachine(time.Now()).LoadAvg, time.Since(begin).Seconds()
 	return r, nil
 }
 
@@ -181,7 +176,6 @@ func (r *ImageReport) goals() []eval.Goal {
 		slower = slower.Judge(r.Hostile.P99 / r.Sound.P99)
 	}
 	return []eval.Goal{
-		eval.Goal{What: "spoilt photos sent", Want: 50_000}.Judge(float64(r.Sent)),
 		eval.Goal{What: "ends of the node", AtMost: true, Rests: fmt.Sprintf("%d spoilt photos", r.Sent)}.Judge(ended),
 		eval.Goal{
 			What: "another user's searches that failed meanwhile", AtMost: true,
@@ -194,12 +188,7 @@ func (r *ImageReport) goals() []eval.Goal {
 // Markdown gives the section of the area's page in docs/benchmarks.
 func (r *ImageReport) Markdown() string {
 	var b eval.Page
-	b.WriteString(r.Machine.Heading("Corrupted photos", "make bench-security"))
-	b.WriteString(eval.GoalTable(r.Goals[min(1, len(r.Goals)):])) // The second row has the exact number of photos.
+	b.WriteString(eval.GoalTable(r.Goals))
 	fmt.Fprintf(&b, "\nAnswers by status: %s. The face worker ended %d times.\n", counts(r.Status), r.Workers)
-	b.WriteString(eval.Details)
-	b.Head("another user's searches | count | p50 ms | p95 | p99 | most")
-	b.LatencyRow("beside sound photos", r.Sound)
-	b.LatencyRow("beside spoilt photos", r.Hostile)
 	return b.String()
 }

@@ -34,12 +34,9 @@ type Options struct {
 
 // Report is the content of security.json.
 type Report struct {
-	Machine   eval.Machine `json:"machine"`
-	Goals     []eval.Goal  `json:"goals"`
-	Disk      Disk         `json:"stolen_disk"`
-	Audit     Audit        `json:"audit"`
-	LoadAfter string       `json:"load_average_after"`
-	Seconds   float64      `json:"seconds"`
+	Goals []eval.Goal `json:"goals"`
+	Disk  Disk        `json:"stolen_disk"`
+	Audit Audit       `json:"audit"`
 }
 
 type bench struct {
@@ -49,8 +46,7 @@ type bench struct {
 
 // Run measures everything and leaves nothing behind.
 func Run(ctx context.Context, opt Options) (*Report, error) {
-	begin := time.Now()
-	b := &bench{Options: opt, report: &Report{Machine: eval.ThisMachine(begin)}}
+	b := &bench{Options: opt, report: &Report{}}
 	for _, step := range []struct {
 		name string
 		run  func(ctx context.Context, dir string) error
@@ -64,8 +60,6 @@ func Run(ctx context.Context, opt Options) (*Report, error) {
 		}
 	}
 	b.report.Goals = goals(b.report)
-	b.report.LoadAfter = eval.ThisMachine(time.Now()).LoadAvg
-	b.report.Seconds = time.Since(begin).Seconds()
 	return b.report, nil
 }
 

@@ -37,7 +37,7 @@ func TestRun(t *testing.T) {
 	if d := r.Disk; d.Entries < 20 || d.Probes < 20 || d.Files < 10 || d.Stored < 60 {
 		t.Errorf("%+v", d)
 	}
-	if text := r.Markdown(); !strings.Contains(text, "beyond the sync, with pauses") || strings.Contains(text, "not measured") {
+	if text := r.Markdown(); !strings.Contains(text, "beyond the sync") || strings.Contains(text, "not measured") {
 		t.Errorf("the section:\n%s", text)
 	}
 	f, err := RunRequests(t.Context(), opt)
@@ -57,7 +57,7 @@ func TestRun(t *testing.T) {
 // TestGoals: a search that would find nothing at all proves nothing.
 func TestGoals(t *testing.T) {
 	r := &Report{Disk: Disk{Stored: 9, ClearFound: 8}}
-	if g := goals(r); g[0].Value != nil || g[0].Reached || g[1].Reached || g[2].Reached || g[3].Reached {
+	if g := goals(r); g[0].Value != nil || g[0].Reached || g[1].Reached || g[2].Reached {
 		t.Errorf("%+v", g)
 	}
 	r.Disk.ClearFound = 9

@@ -3,17 +3,15 @@ package face
 import (
 	"context"
 	"fmt"
-	"math"
 	"math/rand/v2"
 	"testing"
 
-	"vigie/benchmarks/search/flat"
 	"vigie/index/indextest"
 	"vigie/watchlist"
 )
 
 // BenchmarkWide searches templates of 512 values that spread evenly in all
-// directions, with which codes can do little, beside a plain float32 scan of them.
+// directions, with which codes can do little.
 func BenchmarkWide(b *testing.B) {
 	const n, dim = 100_000, 512
 	space := unitSpace{model: indextest.Model}
@@ -49,17 +47,4 @@ func BenchmarkWide(b *testing.B) {
 			b.ReportMetric(float64(s.Exact-before.Exact)/float64(b.N), "exact/op")
 		})
 	}
-	b.Run("flat", func(b *testing.B) {
-		v := g.view.Load()
-		set, out, sum := flat.Best(), make([]float32, maxRows), float32(0)
-		for i := 0; b.Loop(); i++ {
-			for _, p := range v.parts() {
-				set.Distances(probes[i%len(probes)], p.seg.vectors, dim, out[:p.n])
-				sum += out[0]
-			}
-		}
-		if math.IsNaN(float64(sum)) {
-			b.Fatal(sum)
-		}
-	})
 }

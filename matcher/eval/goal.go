@@ -59,14 +59,6 @@ func (g Goal) Judge(passes ...float64) Goal {
 	return g
 }
 
-// JudgeBoth fills the goal with the values of the best and of the median passes;
-// nil for what was not measured.
-func (g Goal) JudgeBoth(best, median *float64) Goal {
-	g.Best, g.Value = best, median
-	g.Reached = median != nil && g.reaches(*median)
-	return g
-}
-
 func (g Goal) reaches(v float64) bool {
 	return g.AtMost && v <= g.Want || !g.AtMost && v >= g.Want
 }

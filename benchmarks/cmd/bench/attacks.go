@@ -4,12 +4,9 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"log/slog"
 
 	"vigie/benchmarks"
 	"vigie/benchmarks/faces"
-	"vigie/matcher"
-	"vigie/matcher/face"
 	"vigie/matcher/face/dlib"
 	"vigie/models"
 )
@@ -24,9 +21,9 @@ func measureMorphs(ctx context.Context, f flags) error {
 	if err != nil {
 		return fmt.Errorf("read the calibration: %w", err)
 	}
-	engine, err := face.NewEngine(face.Options{ModelDir: f.models, Logger: slog.New(slog.DiscardHandler)})
+	engine, err := f.startEngine(nil)
 	if err != nil {
-		return fmt.Errorf("start the face engine: %w", err)
+		return err
 	}
 	defer func() { _ = engine.Close() }()
 	finder, err := dlib.Open(f.models)
@@ -35,8 +32,7 @@ func measureMorphs(ctx context.Context, f flags) error {
 	}
 	defer finder.Close()
 	report, err := faces.MeasureMorphs(ctx, engine, finder, cal, faces.MorphOptions{
-		Portraits: f.portraits, Aged: f.faces, LLR: matcher.DocumentUnlike,
-		Progress: printProgress,
+		Portraits: f.portraits, Aged: f.faces, Progress: printProgress,
 	})
 	if err != nil {
 		return err

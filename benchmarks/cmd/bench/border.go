@@ -30,9 +30,8 @@ func measureBorder(ctx context.Context, f flags) error {
 		if err != nil {
 			return err
 		}
-		text := f.machine.Heading(part.title, "make bench-faces") + report.Markdown()
 		isDocumented := part.model == cohort.Model
-		if err := f.publish(part.section, report, text, isDocumented); err != nil {
+		if err := f.publish(section{part.section, part.title, "make bench-faces"}, report, report.Markdown(), isDocumented); err != nil {
 			return err
 		}
 	}
@@ -103,5 +102,5 @@ func (f flags) encodeCohort(ctx context.Context) (*faces.Cohort, error) {
 	}
 	defer func() { _ = engine.Close() }()
 	printProgress("encoding some 9,000 photos")
-	return faces.Load(ctx, newOnce(engine), f.faces, f.press)
+	return faces.Load(ctx, engine, f.faces, f.press)
 }

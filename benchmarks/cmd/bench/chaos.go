@@ -12,12 +12,11 @@ import (
 	"golang.org/x/sync/errgroup"
 
 	"vigie/benchmarks/chaos"
-	"vigie/matcher/eval"
 )
 
 // measureChaos breaks clusters of real nodes while clients write and search. See package vigie/benchmarks/chaos.
 func measureChaos(ctx context.Context, f flags) (err error) {
-	all := &chaosRecord{Machine: f.machine, Result: chaos.NewResult(f.seed)}
+	all := &chaosRecord{Result: chaos.NewResult(f.seed)}
 	if f.planted != "" {
 		err = all.add(ctx, chaos.Hunt, chaos.Options{Binary: f.planted, Seed: f.seed})
 	}
@@ -37,13 +36,12 @@ func measureChaos(ctx context.Context, f flags) (err error) {
 	if all.PlantedBugsCaught < all.PlantedBugs {
 		err = errors.Join(err, errors.New("a planted bug was not found"))
 	}
-	return errors.Join(err, f.publish("chaos", all, f.machine.Heading("Results", "make chaos")+all.Table(), true))
+	return errors.Join(err, f.publish(section{"chaos", "Results", "make chaos"}, all, all.Table(), true))
 }
 
 // chaosRecord is chaos.json.
 type chaosRecord struct {
-	mu      sync.Mutex
-	Machine eval.Machine `json:"machine"`
+	mu sync.Mutex
 	*chaos.Result
 }
 

@@ -23,12 +23,12 @@ func measureCluster(ctx context.Context, f flags) error {
 	}
 	opt := clusterbench.Options{
 		Binary: f.binary, Bare: func(dir, id string) []string { return []string{self, "-area", bareNode, dir, id} },
-		Passes: 3, WriteTime: 4 * time.Second, Warm: time.Second, Entries: 100_000, Restarts: 3, Joins: 9,
+		Passes: 3, WriteTime: 4 * time.Second, Warm: time.Second, Entries: 100_000, Joins: 9,
 		Kills: 100, Transfers: 30, Rolls: 3, Idle: 2 * time.Minute, Only: f.only, Clients: f.clients,
 		Progress: printProgress,
 	}
 	if f.quick {
-		opt.Passes, opt.WriteTime, opt.Warm, opt.Entries, opt.Restarts, opt.Joins = 1, time.Second, 200*time.Millisecond, 3000, 1, 1
+		opt.Passes, opt.WriteTime, opt.Warm, opt.Entries, opt.Joins = 1, time.Second, 200*time.Millisecond, 3000, 1
 		opt.Kills, opt.Transfers, opt.Rolls, opt.Idle = 5, 5, 1, 5*time.Second
 	}
 	if f.clients != 0 {
@@ -38,14 +38,14 @@ func measureCluster(ctx context.Context, f flags) error {
 	if err != nil {
 		return fmt.Errorf("measure the cluster: %w", err)
 	}
-	return f.publish("cluster", report, report.Markdown(), !f.quick && f.only == "" && f.clients == 0)
+	return f.publish(section{"cluster", "Results", "make bench-cluster"}, report, report.Markdown(), !f.quick && f.only == "" && f.clients == 0)
 }
 
 // measureRegional measures three countries of real processes.
 func measureRegional(ctx context.Context, f flags) error {
 	opt := regionalbench.Options{
 		Binary: f.binary, Nodes: 3, Samples: 120, Every: 500 * time.Millisecond, Entries: 10_000, Changes: 30_000, Withdrawn: 3000,
-		Lost: 75 * time.Second, Kbit: 512, Cuts: 10, Loopback: f.loopback,
+		Lost: 75 * time.Second, Kbit: 512, Cuts: 10,
 		Progress: printProgress,
 	}
 	if f.quick {
@@ -55,7 +55,7 @@ func measureRegional(ctx context.Context, f flags) error {
 	if err != nil {
 		return fmt.Errorf("measure partner countries: %w", err)
 	}
-	return f.publish("regional", report, report.Markdown(), !f.quick)
+	return f.publish(section{"regional", "Results", "make bench-regional"}, report, report.Markdown(), !f.quick)
 }
 
 // measureCore measures writes and queries through running nodes.
@@ -80,5 +80,5 @@ func measureCore(ctx context.Context, f flags) (err error) {
 	if err != nil {
 		return err
 	}
-	return f.publish("core", report, report.Markdown(), isWhole)
+	return f.publish(section{"core", "Results", "make bench-core"}, report, report.Markdown(), isWhole)
 }

@@ -20,7 +20,7 @@ const deskNames = "benchmarks/testdata/names"
 // makeDeskOptions returns what the flags ask of the desk's benchmark, without the faces.
 func makeDeskOptions(f flags) (desk.Options, error) {
 	o := desk.Options{
-		Binary: f.binary, Release: f.release, Names: cmp.Or(f.names, deskNames), ModelsDir: f.models, Cache: f.templates, Seed: f.seed,
+		Binary: f.binary, Names: cmp.Or(f.names, deskNames), ModelsDir: f.models, Cache: f.templates, Seed: f.seed,
 		Sizes: []int{200, 2000, 20_000}, Splits: 3, Strangers: 840, Listed: 340, SpeedEntries: 100_000, SpeedSearches: 2000,
 		Parts: desk.ListParts(), Progress: printProgress,
 	}
@@ -43,9 +43,6 @@ func makeDeskOptions(f flags) (desk.Options, error) {
 		if !slices.Contains(desk.ListParts(), part) {
 			return o, fmt.Errorf("-parts: there is no part %q: choose from %s", part, strings.Join(desk.ListParts(), ", "))
 		}
-	}
-	if f.release == "" && slices.Contains(o.Parts, "speed") {
-		return o, errors.New("give the earlier program with -release FILE (make bench-desk does), or -parts without speed")
 	}
 	return o, nil
 }
@@ -80,24 +77,16 @@ func measureDesk(ctx context.Context, f flags) error {
 	if err != nil {
 		return err
 	}
-	if err := publishDeskSpeed(f, report); err != nil || len(report.Rows) == 0 {
+	// The time of a search has a section of its own, so that it can be measured without the rates.
+	if report.Speed.Entries > 0 {
+		s := section{"desk-speed", "The time of a search by papers", "make bench-desk DESK_PHOTOS= BENCH='-parts speed'"}
+		err = f.publish(s, report.Speed, report.Speed.Markdown(), !f.quick && f.entries == 0)
+	}
+	if err != nil || len(report.Rows) == 0 {
 		return err
 	}
-	rates := *report
-	rates.Speed = desk.Speed{}
-	text := f.machine.Heading(title, "make bench-desk") + rates.Markdown() +
-		eval.Details + eval.GoalTable(report.Goals())
-	return f.publish("desk", report, text, f.isWholeDesk())
-}
-
-// publishDeskSpeed gives the time of a search a section of its own, so that it can be measured without the rates.
-func publishDeskSpeed(f flags, report *desk.Report) error {
-	if report.Speed.Entries == 0 {
-		return nil
-	}
-	speed := desk.Report{Seed: report.Seed, Speed: report.Speed}
-	heading := f.machine.Heading("The time of a search by papers", "make bench-desk DESK_PHOTOS= BENCH='-parts speed'")
-	return f.publish("desk-speed", speed, heading+strings.TrimPrefix(speed.Markdown(), "\n"), !f.quick && f.entries == 0)
+	text := report.Markdown() + eval.Details + eval.GoalTable(report.Goals())
+	return f.publish(section{"desk", title, "make bench-desk"}, report, text, f.isWholeDesk())
 }
 
 // measureDeskPair measures the desk with dlib and the recommended second encoder.
@@ -106,9 +95,9 @@ func measureDeskPair(ctx context.Context, f flags, o desk.Options) error {
 	if err != nil {
 		return err
 	}
-	heading := f.machine.Heading("dlib and "+models.RecommendedRecipe+", as recommended", "make bench-desk")
-	text := heading + report.Markdown() + eval.Details + eval.GoalTable(report.Goals())
-	return f.publish("desk-second", report, text, f.isWholeDesk())
+	s := section{"desk-second", "dlib and " + models.RecommendedRecipe + ", as recommended", "make bench-desk"}
+	text := report.Markdown() + eval.Details + eval.GoalTable(report.Goals())
+	return f.publish(s, report, text, f.isWholeDesk())
 }
 
 // measureRealNames measures false leads and misses on the names of public figures, through running nodes.
@@ -124,25 +113,7 @@ func measureRealNames(ctx context.Context, f flags) error {
 	if err != nil {
 		return err
 	}
-	return f.publish("desk-real", report, f.machine.Heading("Results", "make bench-real-names")+report.Markdown(), !f.quick)
-}
-
-// measureManifest times a manifest against single requests through a running node.
-func measureManifest(ctx context.Context, f flags) error {
-	if f.names == "" {
-		return errors.New("give -names DIR (make bench-manifest does)")
-	}
-	o := desk.ManifestOptions{Binary: f.binary, Names: f.names, Seed: f.seed, Entries: 100_000, Travellers: 500, Passes: 5}
-	if f.quick {
-		o.Entries, o.Travellers, o.Passes = 2000, 100, 1
-	}
-	report, err := desk.MeasureManifest(ctx, o)
-	if err != nil {
-		return err
-	}
-	text := f.machine.Heading("Results", "make bench-manifest") + eval.GoalTable(report.Goals()) +
-		eval.Details + report.Markdown()
-	return f.publish("manifest", report, text, !f.quick)
+	return f.publish(section{"desk-real", "Results", "make bench-real-names"}, report, report.Markdown(), !f.quick)
 }
 
 // measureBackup times searches while a running node is backed up.
@@ -158,6 +129,5 @@ func measureBackup(ctx context.Context, f flags) error {
 	if err != nil {
 		return err
 	}
-	text := f.machine.Heading("Results", "make bench-backup") + eval.GoalTable(report.Goals()) + "\n" + report.Markdown()
-	return f.publish("backup", report, text, !f.quick)
+	return f.publish(section{"backup", "Results", "make bench-backup"}, report, report.Markdown(), !f.quick)
 }

@@ -7,8 +7,6 @@ import (
 	"os"
 	"path/filepath"
 	"runtime"
-	"slices"
-	"strings"
 
 	"vigie/matcher/eval"
 	"vigie/matcher/eval/evalfaces"
@@ -74,8 +72,7 @@ func (f flags) second() (*onnx.Options, error) {
 	return &o, nil
 }
 
-// measure evaluates an engine with its built-in calibration and puts the
-// calibration's own person-disjoint table beside the result.
+// measure evaluates an engine with its built-in calibration.
 func (f flags) measure(ctx context.Context, second *onnx.Options, name, title string) error {
 	engine, err := f.startEngine(second)
 	if err != nil {
@@ -105,19 +102,11 @@ func (f flags) measure(ctx context.Context, second *onnx.Options, name, title st
 		report.Notes = append(report.Notes, "The machine was busy (load before "+f.machine.LoadAvg+
 			"): the stage times are too long. The error rates do not depend on it.")
 	}
-	measured := struct {
-		*evalfaces.Report
-		Goals   []eval.Goal  `json:"goals"`
-		Machine eval.Machine `json:"machine"`
-	}{report, evalfaces.Goals(report), f.machine}
 	if err := evalfaces.WriteCard(filepath.Join(f.out, name), report, f.machine); err != nil {
 		return fmt.Errorf("write the model card: %w", err)
 	}
-	// The summary has the other figures.
-	growth := slices.DeleteFunc(slices.Clone(measured.Goals), func(g eval.Goal) bool { return !strings.Contains(g.What, "its target") })
-	text := f.machine.Heading(title, "make bench-faces") + report.Summary() + "\n" + eval.GoalTable(growth) +
-		eval.Details + "The calibration's own person-disjoint test:\n\n" + evalfaces.FoldsMarkdown(cal.Data())
-	return f.publish(name, measured, text, true)
+	text := report.Summary() + "\n" + eval.GoalTable(report.Growth.Goals())
+	return f.publish(section{name, title, "make bench-faces"}, report, text, true)
 }
 
 // busy tells whether more ran on the machine than it has cores for.

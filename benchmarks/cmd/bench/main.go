@@ -31,10 +31,10 @@ func main() {
 // flags are the command's flags; run describes each.
 type flags struct {
 	area, only, out, results         string
-	binary, release, peers, cache    string
+	binary, peers, cache             string
 	faces, portraits, portrait       string
 	names, list, templates, models   string
-	loopback, quick                  bool
+	quick                            bool
 	parts, press                     string
 	clients, entries, rounds         int
 	planted, fit, groups             string
@@ -58,7 +58,6 @@ var areas = map[string]func(context.Context, flags) error{
 	"names-start":       measureLargeHere,
 	"desk":              measureDesk,
 	"real-names":        measureRealNames,
-	"manifest":          measureManifest,
 	"backup":            measureBackup,
 	"cluster":           measureCluster,
 	"regional":          measureRegional,
@@ -78,12 +77,11 @@ func run(ctx context.Context) (err error) {
 	flag.StringVar(&f.faces, "faces", "", "for -area faces, search, morphs, desk, spoilt and face-layout: DIR/<group>/<person>/<photo>.jpg")
 	flag.StringVar(&f.press, "press", "", "for -area border and calibrations: press photos, DIR/<person>/<photo>.jpg")
 	flag.StringVar(&f.portraits, "portraits", "", "for -area morphs: the folder of consented portraits")
-	flag.StringVar(&f.names, "names", "", "for -area names, desk and manifest: the folder of labelled names")
+	flag.StringVar(&f.names, "names", "", "for -area names, desk, real-names and backup: the folder of labelled names")
 	flag.StringVar(&f.templates, "templates", "", "for -area faces, search and desk: a private folder that keeps templates between runs")
 	flag.StringVar(&f.list, "list", "", "for -area names-large and names-start: the list, a name a line")
 	flag.StringVar(&f.peers, "peers", "", "for -area search: the program of benchmarks/peers; \"\" leaves FAISS and OpenBLAS out")
 	flag.StringVar(&f.cache, "cache", "var/bench", "for -area search: where the gallery's files are written")
-	flag.Bool("big", true, "ignored")
 	flag.StringVar(&f.only, "only", "", "for -area search: only the steps whose name contains this, nothing is written; "+
 		"for -area faces and desk: dlib or second; for -area names: accuracy or speed; for -area core: recommended; "+
 		"for -area cluster: of writes, faults, list, idle and edge those, with commas, nothing is written")
@@ -91,17 +89,15 @@ func run(ctx context.Context) (err error) {
 	flag.StringVar(&f.portrait, "portrait", "var/demo-faces/profile-picture-1.jpg", "a JPEG of one face")
 	flag.StringVar(&f.out, "out", "benchmarks/out", "folder of the JSON results")
 	flag.StringVar(&f.results, "results", "docs/benchmarks", "the folder of the areas' pages, or one Markdown file")
-	flag.BoolVar(&f.loopback, "loopback", false, "for -area regional: relays on the loopback in place of network namespaces")
 	flag.IntVar(&f.clients, "clients", 0, "for -area cluster: one pass of the writes by so many clients, nothing is written; 0 for all")
 	flag.DurationVar(&f.within, "within", 2*time.Minute, "for -area security and its parts: how long events may be written, "+
 		"and requests or photos sent; they are judged as far as they came")
-	flag.StringVar(&f.release, "release", "", "for -area desk: the earlier program that -binary is held against")
 	flag.StringVar(&f.parts, "parts", "", "for -area desk: only these, with commas, nothing is written: "+
 		strings.Join(desk.ListParts(), ", "))
 	flag.IntVar(&f.entries, "entries", 0, "for -area desk: the one length of the officials' list and of the timed one, nothing is written")
 	flag.IntVar(&f.rounds, "rounds", 0, "for -area desk: so many rounds in place of 12, nothing is written; "+
 		"for -area chaos: the least number of faults of a cluster in place of 101")
-	flag.Uint64Var(&f.seed, "seed", 2026, "for -area desk and manifest: the seed of lists and travellers; "+
+	flag.Uint64Var(&f.seed, "seed", 2026, "for -area desk, real-names and backup: the seed of lists and travellers; "+
 		"for -area chaos: that of the first cluster's faults, the next ones count on")
 	flag.StringVar(&f.planted, "planted", "", "for -area chaos: a program built with the tag plantedbugs, to see the checks fail")
 	flag.IntVar(&f.clusters, "clusters", 16, "for -area chaos: how many clusters are broken, each a new one")
@@ -128,13 +124,18 @@ func run(ctx context.Context) (err error) {
 	return areas[f.area](ctx, f)
 }
 
-// publish prints an area's text. With keep, it also writes the whole report as JSON and the summary to the area's page.
-func (f flags) publish(area string, report any, text string, keep bool) error {
+// section is a part of a page in docs/benchmarks. Its name is that of its markers and of its JSON file.
+type section struct{ name, title, command string }
+
+// publish prints a section's text under its heading. With keep, it also writes the whole report as JSON, and the text to its page.
+func (f flags) publish(s section, report any, text string, keep bool) error {
+	text = f.machine.Heading(s.title, s.command) + text
 	fmt.Println(text)
 	if !keep {
 		return nil
 	}
-	return errors.Join(benchmarks.WriteJSON(f.out, area, report), benchmarks.WriteSection(f.results, area, text))
+	record := map[string]any{"machine": f.machine, "report": report}
+	return errors.Join(benchmarks.WriteJSON(f.out, s.name, record), benchmarks.WriteSection(f.results, s.name, text))
 }
 
 // readPortrait returns the portrait, or nil if photos are left out.

@@ -10,7 +10,6 @@ import (
 	"path/filepath"
 	"strings"
 
-	"vigie/matcher/eval"
 	"vigie/matcher/eval/evalnames"
 )
 
@@ -50,18 +49,11 @@ func measureNames(ctx context.Context, f flags) error {
 	if err != nil {
 		return err
 	}
-	goals := evalnames.BenchGoals(report, large)
-	text := f.machine.Heading("Results", "make bench-names")
+	text := report.Markdown()
 	if large != nil {
-		text += large.Markdown() + "\n"
+		text = large.Markdown() + "\n" + text
 	}
-	text += report.Markdown() + "\n" + eval.GoalTable(goals)
-	return f.publish("names", struct {
-		*evalnames.Bench
-		Large   *evalnames.Large `json:"large"`
-		Goals   []eval.Goal      `json:"goals"`
-		Machine eval.Machine     `json:"machine"`
-	}{report, large, goals, f.machine}, text, f.only == "")
+	return f.publish(section{"names", "Results", "make bench-names"}, map[string]any{"accuracy": report, "speed": large}, text, f.only == "")
 }
 
 // measureLarge writes the list to a folder of its own and runs this program again

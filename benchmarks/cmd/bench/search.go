@@ -30,7 +30,7 @@ func measureSearch(ctx context.Context, f flags) error {
 	if err != nil {
 		return fmt.Errorf("measure the search: %w", err)
 	}
-	return f.publish("search", report, report.Markdown(), f.only == "")
+	return f.publish(section{"search", "Results", "make bench-search"}, report, report.Markdown(), f.only == "")
 }
 
 // realTemplates extracts the photos of VIGIE_TESTDATA with the product's engine;

@@ -35,10 +35,13 @@ func measureSecurity(ctx context.Context, f flags) (err error) {
 		}
 	}
 	var report interface{ Markdown() string }
+	title := "Stolen disks and the audit log"
 	switch f.area {
 	case "security-requests":
+		title = "Random requests"
 		report, err = securitybench.RunRequests(ctx, opt)
 	case "security-images": // It needs a program with the face engine.
+		title = "Corrupted photos"
 		var pictures [][]byte
 		if pictures, err = picturesOf(opt.Portrait); err == nil {
 			report, err = securitybench.RunImages(ctx, opt, pictures, photos)
@@ -49,7 +52,7 @@ func measureSecurity(ctx context.Context, f flags) (err error) {
 	if err != nil {
 		return fmt.Errorf("measure security: %w", err)
 	}
-	return f.publish(f.area, report, report.Markdown(), !f.quick)
+	return f.publish(section{f.area, title, "make bench-security"}, report, report.Markdown(), !f.quick)
 }
 
 // specimens are the patterns of pictures of a drawn face, from the root of the repository: JPEG and WebP, and then HEIC,

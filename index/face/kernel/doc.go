@@ -16,4 +16,4 @@
 // The assembly for amd64 is generated (see the folder asm); do not edit it.
 package kernel
 
-//go:generate go run -C asm . -kernel .. -flat ../../../../benchmarks/search/flat
+//go:generate go run -C asm . -kernel ..

@@ -4,7 +4,6 @@ import (
 	"context"
 	"fmt"
 
-	"vigie/matcher/eval"
 	"vigie/models"
 	"vigie/models/calibrate"
 )
@@ -70,51 +69,4 @@ func CheckCohort(dir, anchor string) error {
 		return fmt.Errorf("calibrate: %w", err)
 	}
 	return nil
-}
-
-// FoldsMarkdown gives the person-disjoint report of a calibration as a table,
-// with a row per group over both halves before the test of all pairs.
-func FoldsMarkdown(d models.CalibrationData) string {
-	var b eval.Page
-	b.Head("tested fold | group | persons | mated pairs | impostor pairs | FNMR at FMR 1e-3 | at 1e-4 | raw distance at 1e-3",
-		"FMR at the shared threshold | FNMR there")
-	row := func(f models.FoldResult) {
-		b.Row(f.Fold, f.Group, f.Persons, f.MatedPairs, f.ImpostorPairs,
-			percent(&f.FNMR1e3), percent(&f.FNMR1e4), percent(&f.RawFNMR1e3), percent(&f.SharedFMR), percent(&f.SharedFNMR))
-	}
-	var halves, all []models.FoldResult
-	for _, f := range d.Folds {
-		if f.Fold == models.FoldAll {
-			all = append(all, f)
-			continue
-		}
-		row(f)
-		halves = append(halves, f)
-	}
-	for _, group := range eval.GroupBy(halves, func(f models.FoldResult) string { return f.Group }) {
-		var sum models.FoldResult
-		for _, f := range group {
-			sum = joined(sum, f)
-		}
-		row(sum)
-	}
-	for _, f := range all {
-		row(f)
-	}
-	return b.String()
-}
-
-// joined weighs the rates of two halves by their pairs.
-func joined(a, b models.FoldResult) models.FoldResult {
-	mean := func(x, y float64, nx, ny int) float64 {
-		return (x*float64(nx) + y*float64(ny)) / max(float64(nx+ny), 1)
-	}
-	mates := func(x, y float64) float64 { return mean(x, y, a.MatedPairs, b.MatedPairs) }
-	return models.FoldResult{
-		Fold: "both", Group: b.Group, Persons: a.Persons + b.Persons,
-		MatedPairs: a.MatedPairs + b.MatedPairs, ImpostorPairs: a.ImpostorPairs + b.ImpostorPairs,
-		FNMR1e3: mates(a.FNMR1e3, b.FNMR1e3), FNMR1e4: mates(a.FNMR1e4, b.FNMR1e4),
-		RawFNMR1e3: mates(a.RawFNMR1e3, b.RawFNMR1e3), SharedFNMR: mates(a.SharedFNMR, b.SharedFNMR),
-		SharedFMR: mean(a.SharedFMR, b.SharedFMR, a.ImpostorPairs, b.ImpostorPairs),
-	}
 }

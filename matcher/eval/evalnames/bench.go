@@ -23,10 +23,7 @@ type BenchOptions struct {
 	// Typos bounds the searches with two mistakes, and is the number of zones with
 	// so many reading errors; Strangers are the people on no list.
 	Typos, Strangers int
-	// Observe, when set, is told the best score of each search of the alert set and
-	// whether the person was on the list: what a calibration is judged by.
-	Observe  func(score float64, mated bool)
-	Progress func(string)
+	Progress         func(string)
 }
 
 // Bench is what `make bench-names` found about accuracy. No name is in it.
@@ -41,7 +38,6 @@ type Bench struct {
 	Links   FalseLinks `json:"false_links"`
 	Pairs   FoldedF1   `json:"pairs"`
 	Alerts  Alerts     `json:"alerts"`
-	Strange []Strange  `json:"strange_names"`
 }
 
 // bench is a run in progress.
@@ -59,9 +55,6 @@ func RunBench(ctx context.Context, o BenchOptions) (*Bench, error) {
 	if o.Progress == nil {
 		o.Progress = func(string) {}
 	}
-	if o.Observe == nil {
-		o.Observe = func(float64, bool) {}
-	}
 	b := &bench{BenchOptions: o, Bench: Bench{Version: names.Version, Threshold: matcher.NameThreshold, Seed: o.Seed}}
 	for _, step := range []struct {
 		what string
@@ -74,7 +67,6 @@ func RunBench(ctx context.Context, o BenchOptions) (*Bench, error) {
 		{"machine-readable zones", b.zoneSet},
 		{"labelled pairs", b.pairSet},
 		{"strangers against 9,000 rows", b.alertSet},
-		{"strange names", b.strangeSet},
 	} {
 		o.Progress(step.what)
 		if err := step.run(ctx); err != nil {

@@ -1,17 +1,21 @@
 package evalnames
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"io/fs"
 	"math/rand/v2"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
+	"time"
 
 	"vigie/internal/testkit"
 	"vigie/matcher/eval"
+	"vigie/watchlist/names"
 )
 
 func labelledNames(t testing.TB) *Data {
@@ -28,17 +32,15 @@ func labelledNames(t testing.TB) *Data {
 // against what was measured, less a margin for chance.
 func TestBench(t *testing.T) {
 	testkit.MarkSize(t, testkit.Medium)
-	observed := 0
 	b, err := RunBench(context.Background(), BenchOptions{
 		Data: labelledNames(t), Seed: 5, ListSize: 15_000, Targets: 1000, PerOrthography: 120, Typos: 300, Strangers: 1500,
-		Observe: func(float64, bool) { observed++ },
 	})
 	if err != nil {
 		t.Fatal(err)
 	}
 	t.Logf("\n%s", b.Markdown())
-	if observed != b.Alerts.Strangers+b.Alerts.Mated || len(b.Hashes) < 6 || b.ListSize < 15_000 {
-		t.Errorf("%d observed, %d files, %d names", observed, len(b.Hashes), b.ListSize)
+	if len(b.Hashes) < 6 || b.ListSize < 15_000 {
+		t.Errorf("%d files, %d names", len(b.Hashes), b.ListSize)
 	}
 	rules, table := b.region(setRules), b.region(setTable)
 	floor := func(what string, got, least float64) {
@@ -65,14 +67,6 @@ func TestBench(t *testing.T) {
 	floor("quiet strangers", 1-b.Alerts.FalseAlerts.Value, 0.995)
 	floor("precision", b.Alerts.Precision.Value, 0.96)
 	floor("pairs kept apart", 1-b.Links.Linked, 0.993)
-	for _, s := range b.Strange {
-		if s.Millis > 500 || s.Found > candidates {
-			t.Errorf("%s: %d candidates in %.0f ms", s.What, s.Found, s.Millis)
-		}
-	}
-	if goals := BenchGoals(b, nil); len(goals) < 20 || goals[len(goals)-1].Value != nil {
-		t.Errorf("%d goals", len(goals))
-	}
 }
 
 func TestBenchNeedsItsData(t *testing.T) {
@@ -142,7 +136,7 @@ func TestRunLarge(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if r.Names != 3000 || !r.Same || r.Latency.Count != 80 || len(r.Sets) != 4 || r.QPS <= 0 || r.UpdateMillis <= 0 || !strings.Contains(r.Markdown(), "3000 names") {
+	if r.Names != 3000 || !r.Same || r.Latency.Count != 80 || r.QPS <= 0 || r.UpdateMillis <= 0 || !strings.Contains(r.Markdown(), "3000 names") {
 		t.Errorf("%+v", r)
 	}
 	s, err := RunStart(context.Background(), o)
@@ -154,5 +148,80 @@ func TestRunLarge(t *testing.T) {
 	}
 	if s, err := RunStart(context.Background(), LargeOptions{List: file, Keep: t.TempDir()}); err == nil {
 		t.Errorf("no file: %+v", s)
+	}
+}
+
+func at1(r Recall) Interval { return r.At1 }
+
+func at10(r Recall) Interval { return r.At10 }
+
+func at200(r Recall) Interval { return r.At200 }
+
+// region gives the sets of one way, in the order of the orthographies.
+func (b *Bench) region(way string) []Recall {
+	var out []Recall
+	for _, o := range orthographies {
+		out = append(out, b.set(way+o))
+	}
+	return out
+}
+
+func (b *Bench) set(name string) Recall {
+	for _, r := range b.Recalls {
+		if r.Set == name {
+			return r
+		}
+	}
+	return Recall{}
+}
+
+// mean weighs each search alike; n counts them.
+func mean(sets []Recall, of func(Recall) Interval) (v float64, n int) {
+	for _, r := range sets {
+		v += of(r).Value * float64(r.Queries)
+		n += r.Queries
+	}
+	return v / float64(max(1, n)), n
+}
+
+// worst is the set that has the least.
+func worst(sets []Recall, of func(Recall) Interval) Recall {
+	return slices.MinFunc(sets, func(a, b Recall) int { return cmp.Compare(of(a).Value, of(b).Value) })
+}
+
+// strange are made-up inputs, against the list of the alerts.
+var strange = []struct{ what, name string }{
+	{"empty", ""},
+	{"one letter", "M"},
+	{"10,000 letters", strings.Repeat("x", 10_000)},
+	{"10,000 words", strings.Repeat("ab ", 10_000)},
+	{"2,000 times a common name", strings.Repeat("Mohamed ", 2000)},
+	{"mixed script", "Mamadou ديالو Иванов 金"},
+	{"zero width", "Ma\u200bma\u200ddou Dia\ufeffllo"},
+	{"right-to-left override", "\u202eollaiD\u202c Mamadou"},
+	{"invalid UTF-8", "Mam\xffadou \xc3\x28 Diallo\xf0\x9f"},
+	{"500 accents", "a" + strings.Repeat("\u0301", 500)},
+	{"particles only", "Al El Ould Ben De"},
+	{"digits only", "0123456789"},
+}
+
+// TestStrangeNames: a name that no document should hold is answered soon, and with no more candidates than were asked for.
+func TestStrangeNames(t *testing.T) {
+	testkit.MarkSize(t, testkit.Medium)
+	entries, err := labelledNames(t).ofacRows()
+	if err != nil {
+		t.Fatal(err)
+	}
+	x, err := indexed(names.NewToken, entries)
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer x.Close()
+	for _, s := range strange {
+		start := time.Now()
+		found, err := answer(t.Context(), x, s.name)
+		if took := time.Since(start); err != nil || took > 500*time.Millisecond || len(found) > candidates {
+			t.Errorf("%s: %d candidates in %v, %v", s.what, len(found), took, err)
+		}
 	}
 }

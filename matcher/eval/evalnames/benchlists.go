@@ -138,9 +138,6 @@ func (b *bench) alertSet(ctx context.Context) error {
 		return err
 	}
 	b.Alerts.judge(mated, apart, b.Threshold, b.Bench.Seed)
-	for _, o := range append(mated, apart...) {
-		b.Observe(o.top, o.right)
-	}
 	return nil
 }
 

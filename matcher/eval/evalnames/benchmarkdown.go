@@ -2,8 +2,6 @@ package evalnames
 
 import (
 	"fmt"
-	"maps"
-	"slices"
 	"strings"
 
 	"vigie/matcher/eval"
@@ -14,7 +12,14 @@ func (b *Bench) Markdown() string {
 	var s eval.Page
 	fmt.Fprintf(&s, "Rules %s, threshold %.2f, seed %d. Intervals are the middle 95 %% of %d bootstrap samples of persons, or of families for the region's sets.\n\n", b.Version, b.Threshold, b.Seed, replicates)
 	fmt.Fprintf(&s, "The list of the region's sets has %d entries.\n\n", b.ListSize)
-	b.writeRecalls(&s, false)
+	s.Head("set | searches | persons or families | recall at 1 | at 10 | at the threshold")
+	for _, r := range b.Recalls {
+		// Only the JSON has the rules without their table, and the subsets of zones other than the weakest.
+		isMinorSubset := strings.Contains(r.Set, ": ") && !strings.Contains(r.Set, "Arabic")
+		if !isMinorSubset && !strings.HasPrefix(r.Set, setRules) {
+			s.Row(r.Set, r.Queries, r.Clusters, r.At1, r.At10, r.Reached)
+		}
+	}
 	fmt.Fprintf(&s, "\nDifferent surname families linked by the rules: %.2f %% of %d pairs (%d families; by key %.2f %%, by score %.2f %%).\n", 100*b.Links.Linked, b.Links.Pairs, b.Links.Families, 100*b.Links.ByKey, 100*b.Links.ByScore)
 	fmt.Fprintf(&s, "\nLabelled Person pairs (name_bench, %d of which %d match): F1 %s over %d folds, each judged by the others' threshold; %.3f with one threshold on all.\n", b.Pairs.Pairs, b.Pairs.Matches, b.Pairs.F1, folds, b.Pairs.InSample)
 	a := b.Alerts
@@ -23,39 +28,7 @@ func (b *Bench) Markdown() string {
 		"found %s; precision %s among them and %d strangers for each. What an omitted word costs, and how names in Han and Hangul are "+
 		"met, was chosen on the same strangers.\n",
 		a.ListRows, a.FalseAlerts, a.Strangers, a.Mated, a.Found, a.Precision, strangersPerMated)
-	s.WriteString(eval.Details)
-	b.writeRecalls(&s, true)
-	s.WriteString("\n")
-	s.Head("strange name | candidates | slowest of 5, ms")
-	for _, r := range b.Strange {
-		s.Rowf("%s | %d | %.1f", r.What, r.Found, r.Millis)
-	}
-	s.WriteString("\nData, SHA-256:")
-	for _, f := range slices.Sorted(maps.Keys(b.Hashes)) {
-		fmt.Fprintf(&s, " %s `%.16s…`;", f, b.Hashes[f])
-	}
-	s.WriteString("\n")
 	return s.String()
-}
-
-// writeRecalls writes the table of recalls. The summary leaves out candidates, times, the rules without their table, and all subsets
-// of zones but the weakest.
-func (b *Bench) writeRecalls(s *eval.Page, detailed bool) {
-	headings := []string{"set | searches | persons or families | recall at 1 | at 10 | at the threshold"}
-	if detailed {
-		headings = append(headings, "candidates at 200 | p50 ms | p99 ms")
-	}
-	s.Head(headings...)
-	for _, r := range b.Recalls {
-		isMinorSubset := strings.Contains(r.Set, ": ") && !strings.Contains(r.Set, "Arabic")
-		isShipped := !strings.Contains(r.Set, "rules alone")
-		summary := fmt.Sprintf("%s | %d | %d | %s | %s | %s", r.Set, r.Queries, r.Clusters, r.At1, r.At10, r.Reached)
-		if detailed {
-			s.Rowf("%s | %s | %.2f | %.2f", summary, r.At200, r.Latency.P50, r.Latency.P99)
-		} else if isShipped && !isMinorSubset {
-			s.Row(summary)
-		}
-	}
 }
 
 // String is the share with its interval.

@@ -7,7 +7,6 @@ import (
 	"math/rand/v2"
 	"path/filepath"
 	"strings"
-	"time"
 
 	"vigie/matcher/eval"
 	"vigie/matcher/score"
@@ -154,52 +153,4 @@ func bit(b bool) int {
 		return 1
 	}
 	return 0
-}
-
-// Strange is the answer to a name that no document should hold.
-type Strange struct {
-	What   string  `json:"what"`
-	Found  int     `json:"candidates"`
-	Millis float64 `json:"worst_of_5_ms"`
-}
-
-// strange are made-up inputs, against the list of the alerts.
-var strange = []struct{ what, name string }{
-	{"empty", ""},
-	{"one letter", "M"},
-	{"10,000 letters", strings.Repeat("x", 10_000)},
-	{"10,000 words", strings.Repeat("ab ", 10_000)},
-	{"2,000 times a common name", strings.Repeat("Mohamed ", 2000)},
-	{"mixed script", "Mamadou ديالو Иванов 金"},
-	{"zero width", "Ma\u200bma\u200ddou Dia\ufeffllo"},
-	{"right-to-left override", "\u202eollaiD\u202c Mamadou"},
-	{"invalid UTF-8", "Mam\xffadou \xc3\x28 Diallo\xf0\x9f"},
-	{"500 accents", "a" + strings.Repeat("\u0301", 500)},
-	{"particles only", "Al El Ould Ben De"},
-	{"digits only", "0123456789"},
-}
-
-func (b *bench) strangeSet(ctx context.Context) error {
-	entries, err := b.Data.ofacRows()
-	if err != nil {
-		return err
-	}
-	x, err := indexed(names.NewToken, entries)
-	if err != nil {
-		return err
-	}
-	defer func() { _ = x.Close() }()
-	for _, s := range strange {
-		r := Strange{What: s.what}
-		for range 5 {
-			start := time.Now()
-			found, err := x.Search(ctx, watchlist.NameQuery{Names: []watchlist.Name{{Full: s.name}}, K: candidates})
-			if err != nil {
-				return fmt.Errorf("%s: %w", s.what, err)
-			}
-			r.Found, r.Millis = len(found), max(r.Millis, millis(time.Since(start)))
-		}
-		b.Strange = append(b.Strange, r)
-	}
-	return nil
 }

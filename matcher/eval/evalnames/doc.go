@@ -12,8 +12,7 @@
 //	         schema, only rows of schema Person count
 //
 // RunBench runs the sets of `make bench-names` on the labelled names of the test
-// data, RunLarge measures speed and memory on a long generated list, and
-// BenchGoals judges both.
+// data, and RunLarge measures speed and memory on a long generated list.
 //
 // Empty lines and lines that begin with # are skipped in the first two. Where the first
 // line names the columns, they may stand in another order, or be separated otherwise, as

@@ -1,17 +1,14 @@
 package evalnames
 
 import (
-	"bufio"
 	"context"
 	"errors"
 	"fmt"
 	"hash/fnv"
-	"maps"
 	"math"
 	"os"
 	"path/filepath"
 	"runtime/debug"
-	"slices"
 	"strconv"
 	"strings"
 	"time"
@@ -49,10 +46,8 @@ type Large struct {
 	// which holds a second index for a while.
 	RSSMiB     int `json:"rss_mib"`
 	RSSPeakMiB int `json:"rss_peak_mib"`
-	// Latency is that of one client, of each query the least of several passes; Sets
-	// have it by kind of query.
-	Latency eval.Latency            `json:"latency"`
-	Sets    map[string]eval.Latency `json:"sets"`
+	// Latency is that of one client, of each query the least of several passes.
+	Latency eval.Latency `json:"latency"`
 	// QPS is the throughput with one client per core, in the best of several passes.
 	QPS float64 `json:"queries_per_s"`
 	// UpdateMillis is the longest of 200 single updates, from Apply to the search
@@ -117,28 +112,28 @@ func RunLarge(ctx context.Context, o LargeOptions) (*Large, error) {
 	if _, err := answer(ctx, x.Index, list[0]); err != nil {
 		return nil, err
 	}
-	r := &Large{Names: len(list), BuildSeconds: time.Since(start).Seconds(), Sets: map[string]eval.Latency{}}
+	r := &Large{Names: len(list), BuildSeconds: time.Since(start).Seconds()}
 	if err := x.Save(ctx); err != nil {
 		return nil, err
 	}
 	// The build leaves hundreds of MiB of garbage, which Go would give back only by and by.
 	debug.FreeOSMemory()
 	r.RSSMiB = memory("VmRSS")
-	sets := largeSets(list, o)
-	if err := r.latencies(ctx, x.Index, sets); err != nil {
+	searches := drawSearches(list, o)
+	if err := r.latencies(ctx, x.Index, searches); err != nil {
 		return nil, err
 	}
 	if err := r.updates(ctx, x.Index); err != nil {
 		return nil, err
 	}
-	before, err := digest(ctx, x.Index, sets)
+	before, err := digest(ctx, x.Index, searches)
 	if err != nil {
 		return nil, err
 	}
 	if err := x.Rebuild(largeEntries(list, true), 2); err != nil {
 		return nil, err
 	}
-	after, err := digest(ctx, x.Index, sets)
+	after, err := digest(ctx, x.Index, searches)
 	r.Same, r.Digest, r.RSSPeakMiB = before == after, fmt.Sprintf("%016x", after), memory("VmHWM")
 	return r, err
 }
@@ -182,7 +177,7 @@ func RunStart(ctx context.Context, o LargeOptions) (*Start, error) {
 	if err != nil {
 		return nil, err
 	}
-	sum, err := digest(ctx, x.Index, largeSets(list, o))
+	sum, err := digest(ctx, x.Index, drawSearches(list, o))
 	s.Digest = fmt.Sprintf("%016x", sum)
 	return s, err
 }
@@ -208,20 +203,11 @@ func keptIndex(folder string) (*name.Keeper, error) {
 }
 
 func readList(file string) ([]string, error) {
-	f, err := os.Open(file)
+	text, err := os.ReadFile(file)
 	if err != nil {
-		return nil, fmt.Errorf("open the list: %w", err)
+		return nil, fmt.Errorf("read the list: %w", err)
 	}
-	defer f.Close()
-	var out []string
-	sc := bufio.NewScanner(f)
-	for sc.Scan() {
-		out = append(out, sc.Text())
-	}
-	if len(out) == 0 || sc.Err() != nil {
-		return nil, fmt.Errorf("read the list: %d names: %w", len(out), sc.Err())
-	}
-	return out, nil
+	return strings.Split(string(text), "\n"), nil
 }
 
 // largeEntries yields the list, from its end when reversed.
@@ -242,19 +228,19 @@ func largeEntry(i int, full string) *watchlist.Entry {
 	return entry(string(watchlist.NewEntryID("UTO", fmt.Sprintf("01920000-0000-7000-8000-%012x", i))), full)
 }
 
-// largeSets draws the searches: names as they are listed, with one typing
+// drawSearches draws the searches: names as they are listed, with one typing
 // mistake, in capitals with the last name first, and of people who are not on
 // the list. Common names come as often as they are borne.
-func largeSets(list []string, o LargeOptions) map[string][]string {
-	sets := map[string][]string{"stranger": eval.SkewedNames(o.Seed+1, o.Queries/4, o.Counts)}
-	for i := range o.Queries / 4 {
+func drawSearches(list []string, o LargeOptions) (searches []query) {
+	for i, stranger := range eval.SkewedNames(o.Seed+1, o.Queries/4, o.Counts) {
 		full := list[i*7919%len(list)]
-		sets["exact"] = append(sets["exact"], full)
-		sets["misspelt"] = append(sets["misspelt"], eval.Misspell(uint64(i), full))
 		w := strings.Fields(strings.ToUpper(full))
-		sets["surname first"] = append(sets["surname first"], strings.Join(append([]string{w[len(w)-1]}, w[:len(w)-1]...), " "))
+		surnameFirst := strings.Join(append([]string{w[len(w)-1]}, w[:len(w)-1]...), " ")
+		for _, name := range []string{full, eval.Misspell(uint64(i), full), surnameFirst, stranger} {
+			searches = append(searches, query{name: name})
+		}
 	}
-	return sets
+	return searches
 }
 
 func answer(ctx context.Context, x *name.Index, full string) ([]watchlist.NameMatch, error) {
@@ -262,40 +248,25 @@ func answer(ctx context.Context, x *name.Index, full string) ([]watchlist.NameMa
 }
 
 // passes is how often each query is asked: its latency is the least of them, since
-// other programs run on the machine as well. The sets take turns.
+// other programs run on the machine as well.
 const passes = 3
 
-// latencies asks each set once to warm up and several times with the clock, from
+// latencies asks each search once to warm up and several times with the clock, from
 // one client, and then all from one client per core, where the best pass counts.
-func (r *Large) latencies(ctx context.Context, x *name.Index, sets map[string][]string) error {
-	took := map[string][]time.Duration{}
+func (r *Large) latencies(ctx context.Context, x *name.Index, queries []query) error {
+	took := make([]time.Duration, len(queries))
 	for pass := range passes + 1 {
-		for _, set := range slices.Sorted(maps.Keys(sets)) {
-			for i, full := range sets[set] {
-				start := time.Now()
-				if _, err := answer(ctx, x, full); err != nil {
-					return err
-				}
-				d := time.Since(start)
-				switch {
-				case pass == 1:
-					took[set] = append(took[set], d)
-				case pass > 1:
-					took[set][i] = min(took[set][i], d)
-				}
+		for i, q := range queries {
+			start := time.Now()
+			if _, err := answer(ctx, x, q.name); err != nil {
+				return err
+			}
+			if d := time.Since(start); pass <= 1 || d < took[i] {
+				took[i] = d
 			}
 		}
 	}
-	var every []time.Duration
-	var queries []query
-	for _, set := range slices.Sorted(maps.Keys(sets)) {
-		every = append(every, took[set]...)
-		r.Sets[set] = eval.Summarise(took[set])
-		for _, full := range sets[set] {
-			queries = append(queries, query{name: full})
-		}
-	}
-	r.Latency = eval.Summarise(every)
+	r.Latency = eval.Summarise(took)
 	for range passes {
 		var rep Report
 		if err := throughput(ctx, x, queries, &rep); err != nil {
@@ -331,19 +302,16 @@ func (r *Large) updates(ctx context.Context, x *name.Index) error {
 	return nil
 }
 
-// digest sums up what every eighth search of each set answers: entries, places
-// and scores.
-func digest(ctx context.Context, x *name.Index, sets map[string][]string) (uint64, error) {
+// digest sums up what every seventh search answers: entries, places and scores.
+func digest(ctx context.Context, x *name.Index, queries []query) (uint64, error) {
 	h := fnv.New64a()
-	for _, set := range slices.Sorted(maps.Keys(sets)) {
-		for i := 0; i < len(sets[set]); i += 8 {
-			found, err := answer(ctx, x, sets[set][i])
-			if err != nil {
-				return 0, err
-			}
-			for _, m := range found {
-				fmt.Fprintf(h, "%s %d %d %x\n", m.Entry, m.Name, m.Query, math.Float64bits(m.Score))
-			}
+	for i := 0; i < len(queries); i += 7 {
+		found, err := answer(ctx, x, queries[i].name)
+		if err != nil {
+			return 0, err
+		}
+		for _, m := range found {
+			fmt.Fprintf(h, "%s %d %d %x\n", m.Entry, m.Name, m.Query, math.Float64bits(m.Score))
 		}
 	}
 	return h.Sum64(), nil

@@ -9,7 +9,6 @@ import (
 	"time"
 
 	"vigie/index/name"
-	"vigie/matcher/eval"
 	"vigie/watchlist"
 	"vigie/watchlist/mrz"
 	"vigie/watchlist/names"
@@ -225,21 +224,4 @@ func (b *bench) keepZones(errors int, queries []zoneQuery, out []outcome) {
 		}
 		b.Recalls = append(b.Recalls, recallOf(zoneErrors(errors)+part.name, list, b.Threshold, b.Bench.Seed))
 	}
-}
-
-// zoneGoals judges the zones against the goals.
-func zoneGoals(b *Bench) []eval.Goal {
-	var out []eval.Goal
-	for _, g := range []struct {
-		errors int
-		want   float64
-	}{{0, 0.97}, {2, 0.90}} {
-		r := b.set(zoneErrors(g.errors))
-		goal := eval.Goal{
-			What: zoneErrors(g.errors) + ": recall at 10", Want: g.want, Unit: eval.Share, Rests: fmt.Sprintf("%d searches", r.Queries),
-		}.Judge(r.At10.Value)
-		goal.Interval = &[2]float64{r.At10.Low, r.At10.High}
-		out = append(out, goal)
-	}
-	return out
 }

@@ -15,7 +15,7 @@ func TestFilesAreCurrent(t *testing.T) {
 		t.Fatal(err)
 	}
 	for _, f := range files {
-		dir := listFolders("..", "../../../../benchmarks/search/flat")[f.pkg]
+		dir := listFolders("..")[f.pkg]
 		have, err := os.ReadFile(filepath.Join(dir, f.name))
 		if err != nil {
 			t.Error(err)

@@ -97,3 +97,13 @@ func (m measurer) fold() {
 	m.VADDPS(y(2), y(0), y(0))
 	m.foldEight(0, 1)
 }
+
+// foldEight adds the eight lanes of register s.
+func (a *asm) foldEight(s, t int) {
+	a.VEXTRACTF128(imm(1), y(s), x(t))
+	a.VADDPS(x(t), x(s), x(s))
+	a.VPERMILPS(imm(0x0e), x(s), x(t))
+	a.VADDPS(x(t), x(s), x(s))
+	a.VMOVSHDUP(x(s), x(t))
+	a.VADDSS(x(t), x(s), x(s))
+}

@@ -15,20 +15,19 @@ import (
 
 func main() {
 	kernel := flag.String("kernel", "..", "folder of package kernel")
-	flat := flag.String("flat", "../../../../benchmarks/search/flat", "folder of package flat")
 	flag.Parse()
-	if err := run(*kernel, *flat); err != nil {
+	if err := run(*kernel); err != nil {
 		panic(err)
 	}
 }
 
-func run(kernel, flat string) error {
+func run(kernel string) error {
 	files, err := generate()
 	if err != nil {
 		return err
 	}
 	for _, f := range files {
-		dir := listFolders(kernel, flat)[f.pkg]
+		dir := listFolders(kernel)[f.pkg]
 		if err := os.WriteFile(filepath.Join(dir, f.name), f.text, 0o644); err != nil {
 			return fmt.Errorf("write assembly: %w", err)
 		}
@@ -37,8 +36,8 @@ func run(kernel, flat string) error {
 }
 
 // listFolders gives the folder of each package that has generated assembly.
-func listFolders(kernel, flat string) map[string]string {
-	return map[string]string{"kernel": kernel, "flat": flat, "fullcodes": filepath.Join(kernel, "../internal/fullcodes")}
+func listFolders(kernel string) map[string]string {
+	return map[string]string{"kernel": kernel, "fullcodes": filepath.Join(kernel, "../internal/fullcodes")}
 }
 
 // A file is one generated file of a package.
@@ -58,7 +57,6 @@ func generate() ([]file, error) {
 		{"kernel", "code_amd64.s", codes},
 		{"kernel", "distances_amd64.s", distances},
 		{"fullcodes", "multiply_amd64.s", writeFullCodes},
-		{"flat", "scan_amd64.s", flats},
 	}
 	var files []file
 	for _, p := range plans {
