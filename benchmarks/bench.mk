@@ -42,7 +42,7 @@ var/bench/peers: benchmarks/peers/peers.cc benchmarks/peers/build.sh | deps
 	benchmarks/peers/build.sh $@
 
 bench-search: bench-encoder var/faces var/bench/peers ## the exact face search, as the matcher asks it, against FAISS
-	$(GO) run ./benchmarks/cmd/bench -area search -faces var/faces -peers var/bench/peers -cache var/bench $(BENCH)
+	$(GO) run ./benchmarks/cmd/bench -area search -faces var/faces -peers var/bench/peers $(BENCH)
 
 bench-morphs: models ## morphs of the consented portraits: what is noticed (APCER, BPCER)
 	$(call need-data,$(VIGIE_TESTDATA)/faces/london_frll)

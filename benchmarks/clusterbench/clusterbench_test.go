@@ -38,12 +38,12 @@ func TestRun(t *testing.T) {
 	r, err := Run(t.Context(), Options{
 		Binary: binary, Bare: func(dir, id string) []string { return []string{os.Args[0], "node", dir, id} },
 		Passes: 1, WriteTime: 200 * time.Millisecond, Warm: 50 * time.Millisecond, Entries: 300, Joins: 1,
-		Kills: 1, Transfers: 1, Rolls: 1, Only: "writes,faults,list", Progress: func(s string) { t.Log(s) },
+		Kills: 1, Transfers: 1, Restarts: 1, Only: "writes,faults,list", Progress: func(s string) { t.Log(s) },
 	})
 	if err != nil {
 		t.Fatal(err)
 	}
-	if len(r.Writes) != len(loads) || r.Kills.Runs != 1 || r.Transfers.Runs != 1 || r.Rolling.Restarts != 3 || r.Join.Count != 1 {
+	if len(r.Writes) != len(loads) || len(r.Faults) != 3 || r.Join.Count != 1 {
 		t.Errorf("incomplete: %+v", r)
 	}
 	for _, w := range r.Writes {
@@ -52,11 +52,10 @@ func TestRun(t *testing.T) {
 			t.Errorf("%+v", w)
 		}
 	}
-	if n := r.Kills.Lost + r.Kills.Wrong + r.Transfers.Lost + r.Transfers.Wrong + r.Rolling.Lost + r.Rolling.Wrong + r.Rolling.ReadsFailed; n != 0 {
-		t.Errorf("lost: %+v %+v %+v", r.Kills, r.Transfers, r.Rolling)
-	}
-	if r.Kills.Acked == 0 || r.Rolling.Acked == 0 || r.Rolling.Reads == 0 || r.Kills.Gap.Max == 0 {
-		t.Errorf("nothing was going on: %+v %+v", r.Kills, r.Rolling)
+	for _, g := range r.Faults {
+		if g.Lost+g.Wrong != 0 || g.Runs != 1 || g.Acked == 0 || g.Gap.Max == 0 {
+			t.Errorf("writes were lost, or nothing was going on: %+v", g)
+		}
 	}
 	text := r.Markdown()
 	for _, want := range []string{"kill -9 of the leader | 1 |", "| 64 | no |", "A new node"} {

@@ -17,13 +17,11 @@ import (
 // Gaps sums up how long nobody could write: per fault the longest time without an
 // acknowledgement of the worst of the clients, one per living node.
 type Gaps struct {
-	Runs int          `json:"runs"`
-	Gap  eval.Latency `json:"write_gap"`
-	// Call is how long the request for it took, of a transfer.
-	Call *eval.Latency `json:"call,omitempty"`
-	// Restart is the time from the start of the killed process until the node said
-	// that it was ready and had a leader.
-	Restart *eval.Latency `json:"restart,omitempty"`
+	Fault string       `json:"fault"`
+	Runs  int          `json:"runs"`
+	Gap   eval.Latency `json:"write_gap"`
+	// Step is how long the fault's own step took: see fault.
+	Step eval.Latency `json:"step"`
 	// Acked counts the acknowledged writes of all runs; Lost, over all nodes, those
 	// that a node did not hold at the end, Wrong those held twice or under another
 	// id.
@@ -40,53 +38,55 @@ const (
 	quiet = 300 * time.Millisecond
 )
 
-// faults kills leaders, moves leadership, and restarts nodes, on one cluster.
-func (b *bench) faults(ctx context.Context) (err error) {
-	if b.report.Kills, err = b.gaps(ctx, b.Kills, fault{"kill -9 of the leader", "KILL", true}); err != nil {
-		return err
+// faults kills the leader, stops it as an upgrade does, and moves leadership, on one cluster.
+func (b *bench) faults(ctx context.Context) error {
+	kill := func(leader int) error {
+		b.c.Kill9(leader)
+		return nil
 	}
-	if b.report.Transfers, err = b.gaps(ctx, b.Transfers, fault{"planned transfer", "MOVE", false}); err != nil || b.Rolls <= 0 {
-		return err
+	for _, f := range []fault{
+		{"kill -9 of the leader", "KILL", b.Kills, kill},
+		{"restart of the leader", "STOP", b.Restarts, b.c.Stop},
+		{"planned transfer", "MOVE", b.Transfers, nil},
+	} {
+		if err := b.gaps(ctx, f); err != nil {
+			return fmt.Errorf("%s: %w", f.what, err)
+		}
 	}
-	return b.rolling(ctx)
+	return nil
 }
 
-// fault is one kind of fault. The names of entries written meanwhile begin with
-// series. The leader either dies, and then no client is its own, or is asked to hand over.
+// fault is one kind of fault. The names of entries written meanwhile begin with series.
 type fault struct {
 	what, series string
-	dies         bool
+	runs         int
+	// end ends the leader, and then no client is its own. Its restart is the fault's step. If end is nil, the step is a request to the
+	// leader to hand over.
+	end func(leader int) error
 }
 
-// faultRuns collects the runs of one fault. steps are the times of the leader's restart, or of the request to hand over.
+// faultRuns collects the runs of one fault.
 type faultRuns struct {
 	acked       map[string]string
 	gaps, steps []time.Duration
 }
 
-// gaps makes a fault a number of times. It returns nil for no runs.
-func (b *bench) gaps(ctx context.Context, runs int, f fault) (out *Gaps, err error) {
-	if runs <= 0 {
-		return nil, nil
-	}
-	rnd := rand.New(rand.NewPCG(uint64(runs), 1))
+// gaps makes a fault a number of times, and reports it.
+func (b *bench) gaps(ctx context.Context, f fault) (err error) {
+	rnd := rand.New(rand.NewPCG(uint64(f.runs), 1))
 	seen := &faultRuns{acked: map[string]string{}}
-	for n := range runs {
+	for n := range f.runs {
 		if n%10 == 0 {
-			b.Progress(fmt.Sprintf("%s, %d of %d", f.what, n+1, runs))
+			b.Progress(fmt.Sprintf("%s, %d of %d", f.what, n+1, f.runs))
 		}
 		if err := b.once(ctx, rnd, f, fmt.Sprintf("%s%04d", f.series, n), seen); err != nil {
-			return nil, fmt.Errorf("%s, run %d: %w", f.what, n+1, err)
+			return fmt.Errorf("run %d: %w", n+1, err)
 		}
 	}
-	out = &Gaps{Runs: runs, Gap: eval.Summarise(seen.gaps), Acked: len(seen.acked)}
-	if f.dies {
-		out.Restart = new(eval.Summarise(seen.steps))
-	} else {
-		out.Call = new(eval.Summarise(seen.steps))
-	}
+	out := Gaps{Fault: f.what, Runs: f.runs, Gap: eval.Summarise(seen.gaps), Step: eval.Summarise(seen.steps), Acked: len(seen.acked)}
 	out.Lost, out.Wrong, err = chaos.Lost(ctx, b.c, seen.acked)
-	return out, err
+	b.report.Faults = append(b.report.Faults, out)
+	return err
 }
 
 // once makes one fault while clients of the nodes that go on write, mends it, and
@@ -98,7 +98,7 @@ func (b *bench) once(ctx context.Context, rnd *rand.Rand, f fault, series string
 	if err != nil {
 		return err
 	}
-	w := startWriters(ctx, b.c, slices.DeleteFunc(benchmarks.ListNodes(b.c), func(i int) bool { return f.dies && i == leader }), series)
+	w := startWriters(ctx, b.c, slices.DeleteFunc(benchmarks.ListNodes(b.c), func(i int) bool { return f.end != nil && i == leader }), series)
 	defer w.stop()
 	begin := time.Now()
 	if err := w.until(ctx, begin); err != nil {
@@ -108,9 +108,12 @@ func (b *bench) once(ctx context.Context, rnd *rand.Rand, f fault, series string
 		return err
 	}
 	at := time.Now()
-	if f.dies {
-		b.c.Kill9(leader)
-	} else if err := benchmarks.CallPatiently(ctx, b.c, leader, http.MethodPost, "/v1/cluster/transfer", nil, nil); err != nil {
+	if f.end != nil {
+		err = f.end(leader)
+	} else {
+		err = benchmarks.CallPatiently(ctx, b.c, leader, http.MethodPost, "/v1/cluster/transfer", nil, nil)
+	}
+	if err != nil {
 		return err
 	}
 	step := time.Since(at)
@@ -118,7 +121,7 @@ func (b *bench) once(ctx context.Context, rnd *rand.Rand, f fault, series string
 		return err
 	}
 	w.stop()
-	if f.dies {
+	if f.end != nil {
 		begin = time.Now()
 		if err := b.c.Restart(ctx, leader); err != nil {
 			return err

@@ -6,10 +6,8 @@ import (
 	"crypto/tls"
 	"errors"
 	"fmt"
-	"io"
 	"net/http"
 	"strconv"
-	"strings"
 	"time"
 
 	"vigie/benchmarks"
@@ -53,30 +51,9 @@ func (l *lean) create(body []byte) (int, error) {
 	if _, err := l.conn.Write(l.buf); err != nil {
 		return 0, fmt.Errorf("send an entry: %w", err)
 	}
-	status, length := 0, -1
-	for {
-		b, err := l.r.ReadSlice('\n')
-		if err != nil {
-			return 0, fmt.Errorf("read an answer: %w", err)
-		}
-		line := strings.TrimSpace(string(b))
-		if line == "" {
-			break
-		}
-		if name, value, ok := strings.Cut(line, ":"); ok && strings.EqualFold(name, "Content-Length") {
-			length, err = strconv.Atoi(strings.TrimSpace(value))
-		} else if status == 0 {
-			status, err = strconv.Atoi(strings.SplitN(line+"  ", " ", 3)[1])
-		}
-		if err != nil {
-			return 0, fmt.Errorf("read an answer's head: %w", err)
-		}
-	}
-	if length < 0 {
-		return 0, errors.New("an answer without a length")
-	}
-	if _, err := io.CopyN(io.Discard, l.r, int64(length)); err != nil {
+	res, err := http.ReadResponse(l.r, nil)
+	if err != nil {
 		return 0, fmt.Errorf("read an answer: %w", err)
 	}
-	return status, nil
+	return res.StatusCode, res.Body.Close() // Closing reads the rest of the body.
 }

@@ -52,29 +52,14 @@ func (r *Report) writeTable(b *eval.Page) {
 }
 
 func (r *Report) faultTable(b *eval.Page) {
-	row := func(what string, g *Gaps) {
-		if g == nil {
-			return
-		}
-		extra := ""
-		if g.Restart != nil {
-			extra = fmt.Sprintf("killed node ready again: p50 %.0f, p99 %.0f", g.Restart.P50, g.Restart.P99)
-		}
-		if g.Call != nil {
-			extra = fmt.Sprintf("the request itself: p50 %.0f, p99 %.0f", g.Call.P50, g.Call.P99)
-		}
-		b.Rowf("%s | %d | %.0f | %.0f | %.0f | %d | %d | %s", what, g.Runs, g.Gap.P50, g.Gap.P99, g.Gap.Max, g.Acked, g.Lost+g.Wrong, extra)
+	if len(r.Faults) == 0 {
+		return
 	}
-	if r.Kills != nil || r.Transfers != nil {
-		b.WriteString("\n### Failover\n\n")
-		b.Head("fault | runs | write gap p50 | p99 | max | acknowledged | lost or wrong", "")
-		row("kill -9 of the leader", r.Kills)
-		row("planned transfer", r.Transfers)
-	}
-	if o := r.Rolling; o != nil {
-		fmt.Fprintf(b, "\n%d rolling restarts: %d searches (p50 %.1f, p99 %.1f), %d of them answered by another node, **%d by none**. "+
-			"%d writes acknowledged, **%d lost or wrong**. Write gap p50 %.0f, max %.0f; a node was away for p50 %.0f, max %.0f.\n",
-			o.Restarts, o.Reads, o.ReadLatency.P50, o.ReadLatency.P99, o.ReadsMoved, o.ReadsFailed, o.Acked, o.Lost+o.Wrong, o.Gaps.P50, o.Gaps.Max, o.Down.P50, o.Down.Max)
+	b.WriteString("\n### Failover\n\n")
+	b.Head("fault | runs | write gap p50 | p99 | max | acknowledged | lost or wrong | until it is ready again or has handed over, p50 | p99")
+	for _, g := range r.Faults {
+		b.Rowf("%s | %d | %.0f | %.0f | %.0f | %d | %d | %.0f | %.0f",
+			g.Fault, g.Runs, g.Gap.P50, g.Gap.P99, g.Gap.Max, g.Acked, g.Lost+g.Wrong, g.Step.P50, g.Step.P99)
 	}
 }
 

@@ -25,9 +25,8 @@ type Options struct {
 	WriteTime, Warm time.Duration
 	// Entries are imported; new nodes are measured at that size.
 	Entries, Joins int
-	// Kills, Transfers and Rolls are how often the leader is killed, hands over,
-	// and all nodes are restarted one after the other.
-	Kills, Transfers, Rolls int
+	// Kills, Restarts and Transfers are how often the leader is killed, is restarted in good order, and hands over.
+	Kills, Restarts, Transfers int
 	// Idle is how long idle nodes are listened to.
 	Idle time.Duration
 	// Only, when not "", names the steps to run, separated by commas.
@@ -44,9 +43,7 @@ type Report struct {
 	// raft writes as many.
 	PayloadBytes int         `json:"payload_bytes"`
 	Writes       []WritePass `json:"writes,omitempty"`
-	Kills        *Gaps       `json:"leader_kills,omitempty"`
-	Transfers    *Gaps       `json:"leader_transfers,omitempty"`
-	Rolling      *Rolling    `json:"rolling_restarts,omitempty"`
+	Faults       []Gaps      `json:"faults,omitempty"`
 	// Join is the time from the request for a join token to a new node's first correct match with the whole list.
 	Join eval.Latency  `json:"join,omitzero"`
 	Idle []IdleTraffic `json:"idle,omitempty"`

@@ -27,9 +27,6 @@ func (r *Report) Markdown() string {
 		fmt.Fprintf(&b, "- While the large dlib gallery takes %.0f inserts a second, the p99 of queries is %.2f times that without.\n",
 			l.PerSecond, median(l.Ratios))
 	}
-	if r.ReloadSeconds > 0 {
-		fmt.Fprintf(&b, "- The large recommended gallery is ready from its files in %.1f s.\n", r.ReloadSeconds)
-	}
 	for _, m := range r.Memory {
 		fmt.Fprintf(&b, "- A %s template takes %d bytes of memory, of which %d are codes.\n", m.Space, m.Resident, m.Hot)
 	}

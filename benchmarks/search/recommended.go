@@ -64,7 +64,7 @@ func (b *bench) searchReal(ctx context.Context) error {
 	return b.compare(ctx, fmt.Sprintf("%s, %d real templates", recommendedLabel, d.n), b.composite.calibration, bruteForce(d))
 }
 
-// searchDrawn returns the step that searches n drawn templates. The large gallery is also loaded from its files.
+// searchDrawn returns the step that searches n drawn templates.
 func (b *bench) searchDrawn(n int) func(context.Context) error {
 	return func(ctx context.Context) error {
 		if b.composite == nil {
@@ -76,11 +76,7 @@ func (b *bench) searchDrawn(n int) func(context.Context) error {
 		}
 		scaleToUnitNorm(d)
 		d.padTemplates(b.composite.calibration.Dim())
-		t := bruteForce(d)
-		if err := b.compare(ctx, recommendedLabel+" "+count(n), b.composite.calibration, t); err != nil || n != b.Large {
-			return err
-		}
-		return b.reload(ctx, t)
+		return b.compare(ctx, recommendedLabel+" "+count(n), b.composite.calibration, bruteForce(d))
 	}
 }
 

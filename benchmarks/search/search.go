@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"os"
 	"runtime"
 	"strings"
 	"time"
@@ -19,8 +18,8 @@ type Options struct {
 	// Groups are the labelled templates of real photos, made by the recommended models. Without them only dlib's
 	// space is measured, on galleries that are drawn from the calibration's cohort.
 	Groups []calibrate.Group
-	// Peers is the program of benchmarks/peers; "" leaves it out. Cache is where the gallery's files are written.
-	Peers, Cache string
+	// Peers is the program of benchmarks/peers; "" leaves it out.
+	Peers string
 	// Passes and Queries are of each row.
 	Passes, Queries int
 	// Medium and Large are the sizes of the drawn galleries.
@@ -42,8 +41,6 @@ type Report struct {
 	Differences int      `json:"differences"`
 	Load        LoadRun  `json:"load"`
 	Memory      []Memory `json:"memory"`
-	// ReloadSeconds is the median time until the large gallery answers from its files.
-	ReloadSeconds float64 `json:"reload_seconds"`
 	// Notes say what was left out, and why.
 	Notes []string `json:"notes"`
 }
@@ -62,9 +59,6 @@ type bench struct {
 // Run measures everything. It needs about 8 kB of memory per template of the large gallery.
 func Run(ctx context.Context, opt Options) (r *Report, err error) {
 	start := time.Now()
-	if err := os.MkdirAll(opt.Cache, 0o755); err != nil {
-		return nil, fmt.Errorf("make the cache folder: %w", err)
-	}
 	b := &bench{Options: opt, report: &Report{}}
 	if b.cal, err = models.DefaultCalibration(); err != nil {
 		return nil, fmt.Errorf("read the calibration: %w", err)

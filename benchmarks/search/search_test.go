@@ -152,7 +152,7 @@ func TestStepsOnSmallGalleries(t *testing.T) {
 	b := &bench{
 		Options: Options{
 			Passes: 2, Queries: 4, Medium: 800, Large: 1000, LoadSeconds: 0.02,
-			Cache: t.TempDir(), Progress: func(string) {},
+			Progress: func(string) {},
 		},
 		cal: cal, fitted: p, composite: both, report: &Report{},
 	}
@@ -161,14 +161,14 @@ func TestStepsOnSmallGalleries(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	if r := b.report; r.Answers == 0 || r.Differences != 0 || len(r.Load.Ratios) != loadSlices || r.ReloadSeconds == 0 {
+	if r := b.report; r.Answers == 0 || r.Differences != 0 || len(r.Load.Ratios) != loadSlices {
 		t.Errorf("%+v", r)
 	}
 	if _, err := json.Marshal(b.report); err != nil {
 		t.Errorf("the report can't be written: %v", err)
 	}
 	text := b.report.Markdown()
-	for _, want := range []string{"| recommended 1k |", "| dlib 1k |", " 0 differ", "inserts a second", "from its files"} {
+	for _, want := range []string{"| recommended 1k |", "| dlib 1k |", " 0 differ", "inserts a second"} {
 		if !bytes.Contains([]byte(text), []byte(want)) {
 			t.Errorf("the section lacks %q", want)
 		}

@@ -24,12 +24,12 @@ func measureCluster(ctx context.Context, f flags) error {
 	opt := clusterbench.Options{
 		Binary: f.binary, Bare: func(dir, id string) []string { return []string{self, "-area", bareNode, dir, id} },
 		Passes: 3, WriteTime: 4 * time.Second, Warm: time.Second, Entries: 100_000, Joins: 9,
-		Kills: 100, Transfers: 30, Rolls: 3, Idle: 2 * time.Minute, Only: f.only, Clients: f.clients,
+		Kills: 100, Transfers: 30, Restarts: 30, Idle: 2 * time.Minute, Only: f.only, Clients: f.clients,
 		Progress: printProgress,
 	}
 	if f.quick {
 		opt.Passes, opt.WriteTime, opt.Warm, opt.Entries, opt.Joins = 1, time.Second, 200*time.Millisecond, 3000, 1
-		opt.Kills, opt.Transfers, opt.Rolls, opt.Idle = 5, 5, 1, 5*time.Second
+		opt.Kills, opt.Transfers, opt.Restarts, opt.Idle = 5, 5, 5, 5*time.Second
 	}
 	if f.clients != 0 {
 		opt.Passes = 1

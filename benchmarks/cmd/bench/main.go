@@ -31,9 +31,9 @@ func main() {
 // flags are the command's flags; run describes each.
 type flags struct {
 	area, only, out, results         string
-	binary, peers, cache             string
+	binary, peers                    string
 	faces, portraits, portrait       string
-	names, list, templates, models   string
+	names, templates, models         string
 	quick                            bool
 	parts, press                     string
 	clients, entries, rounds         int
@@ -54,8 +54,6 @@ var areas = map[string]func(context.Context, flags) error{
 	"search":            measureSearch,
 	"morphs":            measureMorphs,
 	"names":             measureNames,
-	"names-large":       measureLargeHere,
-	"names-start":       measureLargeHere,
 	"desk":              measureDesk,
 	"real-names":        measureRealNames,
 	"backup":            measureBackup,
@@ -79,9 +77,7 @@ func run(ctx context.Context) (err error) {
 	flag.StringVar(&f.portraits, "portraits", "", "for -area morphs: the folder of consented portraits")
 	flag.StringVar(&f.names, "names", "", "for -area names, desk, real-names and backup: the folder of labelled names")
 	flag.StringVar(&f.templates, "templates", "", "for -area faces, search and desk: a private folder that keeps templates between runs")
-	flag.StringVar(&f.list, "list", "", "for -area names-large and names-start: the list, a name a line")
 	flag.StringVar(&f.peers, "peers", "", "for -area search: the program of benchmarks/peers; \"\" leaves FAISS and OpenBLAS out")
-	flag.StringVar(&f.cache, "cache", "var/bench", "for -area search: where the gallery's files are written")
 	flag.StringVar(&f.only, "only", "", "for -area search: only the steps whose name contains this, nothing is written; "+
 		"for -area faces and desk: dlib or second; for -area names: accuracy or speed; for -area core: recommended; "+
 		"for -area cluster: of writes, faults, list, idle and edge those, with commas, nothing is written")
@@ -97,7 +93,7 @@ func run(ctx context.Context) (err error) {
 	flag.IntVar(&f.entries, "entries", 0, "for -area desk: the one length of the officials' list and of the timed one, nothing is written")
 	flag.IntVar(&f.rounds, "rounds", 0, "for -area desk: so many rounds in place of 12, nothing is written; "+
 		"for -area chaos: the least number of faults of a cluster in place of 101")
-	flag.Uint64Var(&f.seed, "seed", 2026, "for -area desk, real-names and backup: the seed of lists and travellers; "+
+	flag.Uint64Var(&f.seed, "seed", 2026, "for -area names, desk, real-names and backup: the seed of lists and travellers; "+
 		"for -area chaos: that of the first cluster's faults, the next ones count on")
 	flag.StringVar(&f.planted, "planted", "", "for -area chaos: a program built with the tag plantedbugs, to see the checks fail")
 	flag.IntVar(&f.clusters, "clusters", 16, "for -area chaos: how many clusters are broken, each a new one")

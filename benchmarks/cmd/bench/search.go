@@ -14,7 +14,7 @@ import (
 // measureSearch measures the exact face search.
 func measureSearch(ctx context.Context, f flags) error {
 	opt := search.Options{
-		Peers: f.peers, Cache: f.cache, Passes: 5, Queries: 20,
+		Peers: f.peers, Passes: 5, Queries: 20,
 		Medium: 100_000, Large: 1_000_000, LoadSeconds: 1, Only: f.only,
 		Progress: printProgress,
 	}

@@ -38,8 +38,6 @@ func (i Interval) String() string { return fmt.Sprintf("%.4g (%.3g–%.3g)", i.V
 func (r *Large) Markdown() string {
 	l := r.Latency
 	return fmt.Sprintf("Among %d names with the region's frequencies, a search takes %.2f ms (p50) and %.2f ms (p99) in the best of %d "+
-		"passes of %d. One client per core gets %.0f answers a second, and an update is seen within %.1f ms. The index takes %d MiB of "+
-		"RAM (%d during a rebuild). It first answers after %.1f s from its file of %.0f MiB, or %.1f s without. "+
-		"Equal answers after a rebuild and from the file: %t.\n",
-		r.Names, l.P50, l.P99, passes, l.Count, r.QPS, r.UpdateMillis, r.RSSMiB, r.RSSPeakMiB, r.StartSeconds, r.FileMiB, r.BuildSeconds, r.Same)
+		"passes of %d. One client per core gets %.0f answers a second. The index takes %.1f s to build, and %d MiB of RAM "+
+		"(%d during a rebuild).\n", r.Names, l.P50, l.P99, passes, l.Count, r.QPS, r.BuildSeconds, r.RSSMiB, r.RSSPeakMiB)
 }

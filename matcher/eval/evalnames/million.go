@@ -2,19 +2,12 @@ package evalnames
 
 import (
 	"context"
-	"errors"
 	"fmt"
-	"hash/fnv"
-	"math"
-	"os"
-	"path/filepath"
 	"runtime/debug"
 	"strconv"
 	"strings"
 	"time"
 
-	"vigie/cluster/store/seal"
-	"vigie/index/face/file"
 	"vigie/index/name"
 	"vigie/matcher/eval"
 	"vigie/watchlist"
@@ -22,26 +15,17 @@ import (
 
 // LargeOptions say what RunLarge measures.
 type LargeOptions struct {
-	// List is a file of names, one a line: what WriteLarge writes.
-	List string
-	// Keep is a folder for the index's sealed file and its key.
-	Keep string
-	// Counts are the frequencies that the strangers are drawn by.
-	Counts  []eval.Counted
-	Seed    uint64
-	Queries int
+	// Counts are the frequencies that the listed and the strangers are drawn by.
+	Counts         []eval.Counted
+	Seed           uint64
+	Names, Queries int
 }
 
-// Large is the speed and memory of one index of many names, measured in a process
-// of its own: one entry a name.
+// Large is the speed and memory of one index of many names: one entry a name.
 type Large struct {
 	Names int `json:"names"`
-	// BuildSeconds is the time from opening the list to the first answer of an index
-	// that had no file; StartSeconds that from opening the index's own sealed file, in
-	// a process that has just begun, and FileMiB the file's size.
+	// BuildSeconds is the time to build the index.
 	BuildSeconds float64 `json:"build_s"`
-	StartSeconds float64 `json:"start_s"`
-	FileMiB      float64 `json:"file_mib"`
 	// RSS is the memory in RAM once the index answers, RSSPeak the most of the run,
 	// which holds a second index for a while.
 	RSSMiB     int `json:"rss_mib"`
@@ -50,19 +34,6 @@ type Large struct {
 	Latency eval.Latency `json:"latency"`
 	// QPS is the throughput with one client per core, in the best of several passes.
 	QPS float64 `json:"queries_per_s"`
-	// UpdateMillis is the longest of 200 single updates, from Apply to the search
-	// that saw it.
-	UpdateMillis float64 `json:"update_visible_ms"`
-	// Same tells that an index rebuilt from the list in another order, and one loaded
-	// from the file, answered the searches with the same entries and scores. Digest
-	// sums up those answers.
-	Same   bool   `json:"same_after_rebuild"`
-	Digest string `json:"answers_digest"`
-}
-
-// WriteLarge writes n names with the region's frequencies to a file.
-func WriteLarge(file string, seed uint64, n int, counts []eval.Counted) error {
-	return os.WriteFile(file, []byte(strings.Join(eval.SkewedNames(seed, n, counts), "\n")), 0o600)
 }
 
 // Counts reads the frequencies of given names and surnames.
@@ -85,147 +56,36 @@ func (d *Data) Counts() ([]eval.Counted, error) {
 	return out, nil
 }
 
-// RunLarge builds an index of the list, measures it, and leaves its file and key in
-// the folder for RunStart.
+// RunLarge builds an index of names with the region's frequencies, and measures it. The memory is that of the whole process, so call
+// it before any other work.
 func RunLarge(ctx context.Context, o LargeOptions) (*Large, error) {
-	key, err := seal.NewKey()
-	if err != nil {
-		return nil, err
-	}
-	if err := key.Save(filepath.Join(o.Keep, keyFile)); err != nil {
-		return nil, err
-	}
-	x, err := keptIndex(o.Keep)
-	if err != nil {
-		return nil, err
-	}
-	defer func() { _ = x.Close() }() // it never fails
-	start := time.Now()
-	list, err := readList(o.List)
-	if err != nil {
-		return nil, err
-	}
-	x.Recall(keptRegistry)
-	if err := x.Rebuild(largeEntries(list, false), 1); err != nil {
-		return nil, err
-	}
-	if _, err := answer(ctx, x.Index, list[0]); err != nil {
-		return nil, err
-	}
-	r := &Large{Names: len(list), BuildSeconds: time.Since(start).Seconds()}
-	if err := x.Save(ctx); err != nil {
-		return nil, err
-	}
-	// The build leaves hundreds of MiB of garbage, which Go would give back only by and by.
-	debug.FreeOSMemory()
-	r.RSSMiB = memory("VmRSS")
-	searches := drawSearches(list, o)
-	if err := r.latencies(ctx, x.Index, searches); err != nil {
-		return nil, err
-	}
-	if err := r.updates(ctx, x.Index); err != nil {
-		return nil, err
-	}
-	before, err := digest(ctx, x.Index, searches)
-	if err != nil {
-		return nil, err
-	}
-	if err := x.Rebuild(largeEntries(list, true), 2); err != nil {
-		return nil, err
-	}
-	after, err := digest(ctx, x.Index, searches)
-	r.Same, r.Digest, r.RSSPeakMiB = before == after, fmt.Sprintf("%016x", after), memory("VmHWM")
-	return r, err
-}
-
-// Start is what RunStart measures.
-type Start struct {
-	Seconds float64 `json:"start_s"`
-	FileMiB float64 `json:"file_mib"`
-	Digest  string  `json:"answers_digest"`
-}
-
-// RunStart opens the file that RunLarge left and measures the time to the first
-// answer; then it answers the searches. A process of its own should do it, so that
-// nothing is warm.
-func RunStart(ctx context.Context, o LargeOptions) (*Start, error) {
-	start := time.Now()
-	x, err := keptIndex(o.Keep)
-	if err != nil {
-		return nil, err
-	}
-	defer func() { _ = x.Close() }() // it never fails
-	if x.Recall(keptRegistry); x.Applied() == 0 {
-		return nil, errors.New("the index did not start from its file")
-	}
-	if _, err := answer(ctx, x.Index, "Mamadou Ndiaye"); err != nil {
-		return nil, err
-	}
-	s := &Start{Seconds: time.Since(start).Seconds()}
-	files, err := filepath.Glob(filepath.Join(o.Keep, "names", "*"))
-	if err != nil {
-		return nil, err
-	}
-	for _, f := range files {
-		info, err := os.Stat(f)
-		if err != nil {
-			return nil, fmt.Errorf("the index's file: %w", err)
+	list := eval.SkewedNames(o.Seed, o.Names, o.Counts)
+	entries := func(yield func(*watchlist.Entry, error) bool) {
+		for i, full := range list {
+			if !yield(entry(fmt.Sprintf("UTO-01920000-0000-7000-8000-%012x", i), full), nil) {
+				return
+			}
 		}
-		s.FileMiB += float64(info.Size()) / (1 << 20)
-	}
-	list, err := readList(o.List)
-	if err != nil {
-		return nil, err
-	}
-	sum, err := digest(ctx, x.Index, drawSearches(list, o))
-	s.Digest = fmt.Sprintf("%016x", sum)
-	return s, err
-}
-
-// keyFile is the key's file in the folder, keptRegistry the registry that the index
-// is said to be of.
-const (
-	keyFile      = "key"
-	keptRegistry = "benchmark"
-)
-
-// keptIndex makes an index with its file in the folder.
-func keptIndex(folder string) (*name.Keeper, error) {
-	key, err := seal.Load(filepath.Join(folder, keyFile))
-	if err != nil {
-		return nil, err
 	}
 	x, err := name.New()
 	if err != nil {
 		return nil, err
 	}
-	return name.Keep(x, file.NewDir(filepath.Join(folder, "names"), key), name.KeepOptions{}), nil
-}
-
-func readList(file string) ([]string, error) {
-	text, err := os.ReadFile(file)
-	if err != nil {
-		return nil, fmt.Errorf("read the list: %w", err)
+	defer func() { _ = x.Close() }() // it never fails
+	start := time.Now()
+	if err := x.Rebuild(entries, 1); err != nil {
+		return nil, err
 	}
-	return strings.Split(string(text), "\n"), nil
-}
-
-// largeEntries yields the list, from its end when reversed.
-func largeEntries(list []string, reversed bool) func(yield func(*watchlist.Entry, error) bool) {
-	return func(yield func(*watchlist.Entry, error) bool) {
-		for i := range list {
-			if reversed {
-				i = len(list) - 1 - i
-			}
-			if !yield(largeEntry(i, list[i]), nil) {
-				return
-			}
-		}
+	r := &Large{Names: len(list), BuildSeconds: time.Since(start).Seconds()}
+	// The build leaves hundreds of MiB of garbage, which Go would give back only by and by.
+	debug.FreeOSMemory()
+	r.RSSMiB = memory("VmRSS")
+	if err := r.latencies(ctx, x, drawSearches(list, o)); err != nil {
+		return nil, err
 	}
-}
-
-func largeEntry(i int, full string) *watchlist.Entry {
-	return entry(string(watchlist.NewEntryID("UTO", fmt.Sprintf("01920000-0000-7000-8000-%012x", i))), full)
+	err = x.Rebuild(entries, 2)
+	r.RSSPeakMiB = memory("VmHWM")
+	return r, err
 }
 
 // drawSearches draws the searches: names as they are listed, with one typing
@@ -275,46 +135,6 @@ func (r *Large) latencies(ctx context.Context, x *name.Index, queries []query) e
 		r.QPS = max(r.QPS, rep.QPS)
 	}
 	return nil
-}
-
-// updates adds 200 entries one by one and takes them away again, and looks each
-// time.
-func (r *Large) updates(ctx context.Context, x *name.Index) error {
-	e := largeEntry(1<<40, "Zwrgkx Qvbnpt")
-	for i := range 200 {
-		c := watchlist.Change{ID: e.ID, Index: uint64(i + 2)}
-		if i%2 == 0 {
-			c.Entry = e
-		}
-		start := time.Now()
-		if err := x.Apply([]watchlist.Change{c}, c.Index); err != nil {
-			return err
-		}
-		found, err := answer(ctx, x, e.Names[0].Full)
-		if err != nil {
-			return err
-		}
-		if there := len(found) > 0 && found[0].Entry == e.ID; there != (c.Entry != nil) {
-			return fmt.Errorf("update %d is not visible", i)
-		}
-		r.UpdateMillis = max(r.UpdateMillis, millis(time.Since(start)))
-	}
-	return nil
-}
-
-// digest sums up what every seventh search answers: entries, places and scores.
-func digest(ctx context.Context, x *name.Index, queries []query) (uint64, error) {
-	h := fnv.New64a()
-	for i := 0; i < len(queries); i += 7 {
-		found, err := answer(ctx, x, queries[i].name)
-		if err != nil {
-			return 0, err
-		}
-		for _, m := range found {
-			fmt.Fprintf(h, "%s %d %d %x\n", m.Entry, m.Name, m.Query, math.Float64bits(m.Score))
-		}
-	}
-	return h.Sum64(), nil
 }
 
 // memory reads a line of the process's own status, in MiB; 0 where there is none.
