@@ -33,7 +33,9 @@ type country struct {
 // found starts a country's nodes, and has its offline key certify them.
 func found(ctx context.Context, binary string, code watchlist.Country, nodes int, p place) (*country, error) {
 	c, err := benchmarks.StartCluster(ctx, clustertest.Options{
-		Binary: binary, Nodes: nodes, Country: string(code), On: p.on, Set: map[string]string{"listen.partners": p.host + ":0"},
+		Binary: binary, Nodes: nodes, Country: string(code), On: p.on,
+		// A node that listens beyond loopback keeps its keys bare only if it is told to.
+		Set: map[string]string{"listen.partners": p.host + ":0", "node.master_key": "none"},
 	})
 	if err != nil {
 		return nil, fmt.Errorf("%s: %w", code, err)
