@@ -14,9 +14,9 @@ type Inspected struct {
 	// index that they are as of.
 	Registry string
 	Applied  uint64
-	// Model and Calibration are those of the templates.
-	Model, Calibration string
-	Segments           int
+	// Model is that of the templates.
+	Model    string
+	Segments int
 	// Photos counts, by entry, the photos in living rows and those that are known
 	// and can't be found.
 	Photos map[watchlist.EntryID]int
@@ -31,7 +31,7 @@ func InspectFiles(d *file.Dir) (out Inspected, err error) {
 		return out, fmt.Errorf("manifest: %w", err)
 	}
 	out = Inspected{
-		Registry: m.Registry, Applied: m.Applied, Model: m.Tag.Model, Calibration: m.Tag.Calibration,
+		Registry: m.Registry, Applied: m.Applied, Model: m.Tag.Model,
 		Segments: len(m.Segments), Photos: map[watchlist.EntryID]int{},
 	}
 	for i := range m.Segments {

@@ -159,25 +159,9 @@ func (c *core) size() int {
 	return count(v.big) + count(v.small)
 }
 
-// Rebuild replaces the index by all entries of a registry, as of index. Searches go
-// on with the old state until the new one is whole. When entries yields an error,
-// nothing changes and the error is returned, wrapped.
-func (c *core) Rebuild(entries iter.Seq2[*watchlist.Entry, error], index uint64) error {
-	return c.rebuild(func(yield func(watchlist.Change, error) bool) {
-		for e, err := range entries {
-			if err != nil {
-				yield(watchlist.Change{}, err)
-				return
-			}
-			if !yield(watchlist.Change{ID: e.ID, Entry: e}, nil) {
-				return
-			}
-		}
-	}, func() uint64 { return index })
-}
-
-// rebuild is Rebuild from changes, the last of an entry counting, and an index that
-// is known when they end. Apply may be called between two of them.
+// rebuild replaces the index by changes, the last of an entry counting, as of an index that is known when they end. Apply may be
+// called between two of them. Searches go on with the old state until the new one is whole. When changes yields an error, nothing
+// changes and the error is returned, wrapped.
 func (c *core) rebuild(changes iter.Seq2[watchlist.Change, error], index func() uint64) (err error) {
 	fresh, err := newView(0)
 	if err != nil {

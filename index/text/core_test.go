@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"iter"
 	"strings"
 	"testing"
 
@@ -245,4 +246,19 @@ func TestPanicsBecomeErrors(t *testing.T) {
 	if err := write(nil, map[watchlist.EntryID]contents{"a": nil}, nil); !errors.Is(err, errBleve) {
 		t.Errorf("error %v", err)
 	}
+}
+
+// Rebuild is rebuild from all entries of a registry, as of index.
+func (c *core) Rebuild(entries iter.Seq2[*watchlist.Entry, error], index uint64) error {
+	return c.rebuild(func(yield func(watchlist.Change, error) bool) {
+		for e, err := range entries {
+			if err != nil {
+				yield(watchlist.Change{}, err)
+				return
+			}
+			if !yield(watchlist.Change{ID: e.ID, Entry: e}, nil) {
+				return
+			}
+		}
+	}, func() uint64 { return index })
 }

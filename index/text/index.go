@@ -9,6 +9,7 @@ import (
 	"sync"
 	"time"
 
+	"vigie/internal/wait"
 	"vigie/watchlist"
 )
 
@@ -183,12 +184,7 @@ func (x *Index) Applied() uint64 {
 }
 
 // poke wakes the worker.
-func (x *Index) poke() {
-	select {
-	case x.wake <- struct{}{}:
-	default:
-	}
-}
+func (x *Index) poke() { wait.Wake(x.wake) }
 
 // signal tells those who wait to look again. The caller holds mu.
 func (x *Index) signal() {

@@ -100,10 +100,8 @@ func (w *worker) rest(d time.Duration) bool { return w.restFor(d, nil) }
 
 // restFor is rest that also ends when something comes by early.
 func (w *worker) restFor(d time.Duration, early <-chan struct{}) bool {
-	t := time.NewTimer(d)
-	defer t.Stop()
 	select {
-	case <-t.C:
+	case <-time.After(d):
 		return true
 	case <-early:
 		return true

@@ -65,9 +65,9 @@ func (c *Codes) passesPlanes(m *Mark, p *Probe, planes int, limit float64, row i
 	sc.set(p, m, limit)
 	ids, sums := sc.ids[0][:], sc.sums[0][:]
 	if planes == 1 {
-		c.k.Scan(c.first, m.rows, &p.weights, math.MinInt32, 0, 0, ids, sums)
+		c.k.Scan(c.first, m.rows, &p.weights, math.MinInt32, 0, ids, sums)
 	} else {
-		c.k.ScanBoth(c.first, c.second, m.rows, &p.weights, math.MinInt32, 0, 0, ids, sums)
+		c.k.ScanBoth(c.first, c.second, m.rows, &p.weights, math.MinInt32, 0, ids, sums)
 	}
 	return sums[row] >= sc.thr1[planes-1]
 }

@@ -194,3 +194,9 @@ func (g *gallery) withPlanes(tb testing.TB, planes int) *Codes {
 	}
 	return c
 }
+
+// Bytes is how many bytes of codes were read, for a basis with that many planes:
+// sequential ones of level 1, and those of single rows.
+func (t Stats) Bytes(planes int) (scanned, fetched uint64) {
+	return t.Rows*firstBytes + t.Both*secondBytes, t.Deepened*secondBytes + t.Level1*uint64(kernel.RowSize(planes))
+}

@@ -131,7 +131,7 @@ func TestThresholdsAreTheLeastValues(t *testing.T) {
 			continue
 		}
 		ids, sums := sc.ids[0][:], sc.sums[0][:]
-		c.k.Scan(c.first, m.rows, &p.weights, math.MinInt32, 0, 0, ids, sums)
+		c.k.Scan(c.first, m.rows, &p.weights, math.MinInt32, 0, ids, sums)
 		for row, sum := range sums[:m.rows] {
 			over := int64(sum) - int64(sc.thr1[0])
 			if sc.over == 0 || contains(m.outliers, row) {
@@ -144,7 +144,7 @@ func TestThresholdsAreTheLeastValues(t *testing.T) {
 				high++
 			}
 		}
-		passed := c.k.Scan(c.first, m.rows, &p.weights, sc.thr1[0], 0, 0, ids, sums)
+		passed := c.k.Scan(c.first, m.rows, &p.weights, sc.thr1[0], 0, ids, sums)
 		level := [3]map[uint32]bool{setOf(ids[:passed])}
 		if s.b.planes == 2 {
 			passed = c.k.Deepen(c.second, &p.weights, sc.thr1[1], ids[:passed], sums)

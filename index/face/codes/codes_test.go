@@ -197,3 +197,8 @@ func TestMisusePanics(t *testing.T) {
 		t.Error("the row itself was not found")
 	}
 }
+
+// FitPlanes is Fit with so many planes, 1 or 2, to compare with what Fit takes.
+func FitPlanes(dim, n, planes int, row func(i int) []float32) (*Basis, error) {
+	return fit(dim, n, []int{planes}, row)
+}

@@ -29,11 +29,6 @@ func Fit(dim, n int, row func(i int) []float32) (*Basis, error) {
 	return fit(dim, n, []int{1, 2}, row)
 }
 
-// FitPlanes is Fit with so many planes, 1 or 2, to compare with what Fit takes.
-func FitPlanes(dim, n, planes int, row func(i int) []float32) (*Basis, error) {
-	return fit(dim, n, []int{planes}, row)
-}
-
 func fit(dim, n int, planes []int, row func(i int) []float32) (*Basis, error) {
 	if dim < 16 || dim > MaxDim || dim%16 != 0 {
 		return nil, fmt.Errorf("codes: fit: dimension %d is no multiple of 16 in 16..%d", dim, MaxDim)

@@ -111,7 +111,7 @@ func (t *taker) level1(from, n, turn int) found {
 		return t.deep(from, n, turn)
 	}
 	w := t.wanted(turn)
-	w.N = t.c.k.Scan(t.c.first[from/Lanes*kernel.FirstBlock:], n, w.Weights, w.Thr, 0, uint32(from), w.IDs, w.Sums)
+	w.N = t.c.k.Scan(t.c.first[from/Lanes*kernel.FirstBlock:], n, w.Weights, w.Thr, uint32(from), w.IDs, w.Sums)
 	return t.sift(&w, from, n, turn)
 }
 
@@ -149,7 +149,7 @@ func (t *taker) deep(from, n, turn int) found {
 	s.left -= n
 	ids, sums := s.ids[turn][:], s.sums[turn][:]
 	first, second := c.first[from/Lanes*kernel.FirstBlock:], c.second[from/Lanes*kernel.SecondBlock:]
-	passed := c.k.ScanBoth(first, second, n, &s.p.weights, s.thr1[1], 0, uint32(from), ids, sums)
+	passed := c.k.ScanBoth(first, second, n, &s.p.weights, s.thr1[1], uint32(from), ids, sums)
 	s.stats.Rows += uint64(n)
 	s.stats.Both += uint64(n)
 	c.k.PrefetchFirst(c.rows, c.b.planes, ids[:passed])
@@ -188,7 +188,6 @@ func (t *taker) all(from, to int) {
 	for row := uint32(from); row < uint32(to); row++ {
 		if t.passes(row) {
 			t.out = append(t.out, Survivor{Row: row})
-			t.s.stats.Unpruned++
 		}
 	}
 }

@@ -16,10 +16,6 @@ const chunkRows = 16384
 // shared; a goroutine that scans for several probes in turn does best with a
 // Scratch for each.
 type Scratch struct {
-	// Cached says that all codes which are scanned, of other segments too, are few enough
-	// to stay in a cache (see Fits). No kernel uses it.
-	Cached bool
-
 	ids     [2][chunkRows + 2*Lanes]uint32 // of two chunks by turns
 	sums    [2][chunkRows + 2*Lanes]int32
 	key     scratchKey
@@ -49,7 +45,6 @@ type scratchKey struct {
 // first plane and were tested with the second one by one.
 type Stats struct {
 	Rows, Both     uint64
-	Unpruned       uint64 // rows returned without a look at the codes
 	Deepened       uint64
 	Level1, Level2 uint64 // rows that passed
 }
@@ -59,12 +54,6 @@ func (s *Scratch) Stats() Stats { return s.stats }
 
 // ResetStats sets the counters to zero.
 func (s *Scratch) ResetStats() { s.stats = Stats{} }
-
-// Bytes is how many bytes of codes were read, for a basis with that many planes:
-// sequential ones of level 1, and those of single rows.
-func (t Stats) Bytes(planes int) (scanned, fetched uint64) {
-	return t.Rows*firstBytes + t.Both*secondBytes, t.Deepened*secondBytes + t.Level1*uint64(kernel.RowSize(planes))
-}
 
 // set works out the thresholds unless they are those of the last call.
 func (s *Scratch) set(p *Probe, m *Mark, limit float64) {

@@ -10,6 +10,8 @@ import (
 	"path/filepath"
 	"strings"
 	"time"
+
+	"vigie/internal/wait"
 )
 
 const (
@@ -25,7 +27,7 @@ type Dir struct {
 	folder string
 	sealer Sealer
 	disk   disk
-	rest   func(context.Context) error
+	rest   time.Duration
 }
 
 // NewDir gives the folder at path, whose parent must exist when something is
@@ -36,32 +38,14 @@ func NewDir(path string, s Sealer) *Dir {
 
 // Pace makes every write rest for d after each 1 MiB part, so that it leaves
 // disk and cores to others; 0 writes at full speed.
-func (d *Dir) Pace(rest time.Duration) {
-	d.rest = nil
-	if rest <= 0 {
-		return
-	}
-	d.rest = func(ctx context.Context) error {
-		t := time.NewTimer(rest)
-		defer t.Stop()
-		select {
-		case <-t.C:
-			return nil
-		case <-ctx.Done():
-			return ctx.Err()
-		}
-	}
-}
+func (d *Dir) Pace(rest time.Duration) { d.rest = rest }
 
 // pause ends a write whose context ended, and rests.
 func (d *Dir) pause(ctx context.Context) error {
-	if err := ctx.Err(); err != nil {
+	if err := ctx.Err(); err != nil || d.rest <= 0 {
 		return err
 	}
-	if d.rest == nil {
-		return nil
-	}
-	return d.rest(ctx)
+	return wait.Sleep(ctx, d.rest)
 }
 
 func (d *Dir) path(name string) string { return filepath.Join(d.folder, name) }

@@ -337,24 +337,3 @@ func TestWriteStops(t *testing.T) {
 		t.Errorf("%d files are left, %v", len(list), err)
 	}
 }
-
-// TestReorder: the way for machines of another byte order gives the same values,
-// and undoes itself.
-func TestReorder(t *testing.T) {
-	b := []byte{1, 2, 3, 4, 5, 6, 7, 8, 0, 0, 0x80, 0xbf, 9, 10, 11, 12}
-	f, fr := make([]float32, 4), make([]float32, 4)
-	u, ur := make([]uint32, 4), make([]uint32, 4)
-	w, wr := make([]uint64, 2), make([]uint64, 2)
-	decode(f, b)
-	reorder(fr, b)
-	decode(u, b)
-	reorder(ur, b)
-	decode(w, b)
-	reorder(wr, b)
-	if !cmp.Equal(f, fr) || !cmp.Equal(u, ur) || !cmp.Equal(w, wr) || f[2] != -1 || u[0] != 0x04030201 || w[0] != 0x0807060504030201 {
-		t.Errorf("%v %v, %x %x, %x %x", f, fr, u, ur, w, wr)
-	}
-	if !bytes.Equal(raw(wr), b) && nativeOrder() {
-		t.Errorf("raw: %x", raw(wr))
-	}
-}

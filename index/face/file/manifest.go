@@ -63,22 +63,9 @@ func (d *Dir) WriteManifest(ctx context.Context, m *Manifest) error {
 // ReadManifest reads the folder's manifest. It wraps fs.ErrNotExist when there
 // is none, and gives ErrCorrupt or ErrVersion when it can't be used.
 func (d *Dir) ReadManifest() (*Manifest, error) {
-	r, err := d.open(manifestName, kindManifest, [32]byte{})
+	plain, err := d.readPlain(manifestName, kindManifest, [32]byte{})
 	if err != nil {
 		return nil, err
-	}
-	var plain []byte
-	buf := r.buffer()
-	for i := range r.frame.parts() {
-		p, err := r.part(i, buf)
-		if err != nil {
-			_ = r.Close() // nothing was written
-			return nil, err
-		}
-		plain = append(plain, p...)
-	}
-	if err := r.Close(); err != nil {
-		return nil, fmt.Errorf("gallery file: %w", err)
 	}
 	return decodeManifest(plain)
 }

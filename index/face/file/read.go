@@ -155,22 +155,8 @@ func (in *intake) take(from uint64, plain []byte) {
 	for _, c := range in.cols {
 		lo, hi := max(at, from), min(at+c.size, from+uint64(len(plain)))
 		if lo < hi {
-			c.put(lo-at, plain[lo-from:hi-from])
+			copy(c.data[lo-at:], plain[lo-from:hi-from])
 		}
 		at += pad8(c.size)
-	}
-}
-
-// put writes b at byte at of the column; both are multiples of the value's size.
-func (c column) put(at uint64, b []byte) {
-	switch d := c.data.(type) {
-	case []byte:
-		copy(d[at:], b)
-	case []float32:
-		decode(d[at/4:][:len(b)/4], b)
-	case []uint32:
-		decode(d[at/4:][:len(b)/4], b)
-	case []uint64:
-		decode(d[at/8:][:len(b)/8], b)
 	}
 }

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"math"
 	"slices"
+	"unsafe"
 )
 
 // Segment is one run of rows: what a segment's file holds. Row i is
@@ -91,20 +92,25 @@ func (h *head) length() uint64 {
 // zeros.
 type column struct {
 	size uint64 // bytes, without the padding
-	data any    // []byte, []float32, []uint64 or []uint32
+	data []byte
 }
 
 // columns lists the columns in their order, with the data of s.
 func (h *head) columns(s *Segment) []column {
 	return []column{
 		{h.basis, s.Basis},
-		{4 * h.rows * h.stride, s.Vectors},
-		{8 * h.rows, s.Born},
-		{8 * h.rows, s.Died},
-		{4 * h.rows, s.Who},
-		{4 * h.rows, s.Name},
+		{4 * h.rows * h.stride, raw(s.Vectors)},
+		{8 * h.rows, raw(s.Born)},
+		{8 * h.rows, raw(s.Died)},
+		{4 * h.rows, raw(s.Who)},
+		{4 * h.rows, raw(s.Name)},
 		{h.names, s.Names},
 	}
+}
+
+// raw is the memory of the values. Every supported machine is little-endian, like the file, so they are copied as bytes.
+func raw[T uint32 | uint64 | float32](v []T) []byte {
+	return unsafe.Slice((*byte)(unsafe.Pointer(unsafe.SliceData(v))), len(v)*int(unsafe.Sizeof(*new(T))))
 }
 
 func pad8(n uint64) uint64 { return (n + 7) &^ 7 }
@@ -116,17 +122,7 @@ func (s *Segment) encode(w *partWriter) error {
 		return err
 	}
 	for _, c := range h.columns(s) {
-		var err error
-		switch d := c.data.(type) {
-		case []byte:
-			err = w.bytes(d)
-		case []float32:
-			err = encodeValues(w, d)
-		case []uint64:
-			err = encodeValues(w, d)
-		case []uint32:
-			err = encodeValues(w, d)
-		}
+		err := w.bytes(c.data)
 		if err == nil {
 			err = w.bytes(make([]byte, pad8(c.size)-c.size))
 		}

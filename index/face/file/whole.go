@@ -28,8 +28,13 @@ func (d *Dir) writePlain(ctx context.Context, name string, kind uint16, tag [32]
 // ReadWhole reads on all cores what WriteWhole wrote. It wraps fs.ErrNotExist when
 // there is nothing, and gives ErrCorrupt or ErrVersion when it can't be used, as
 // under another tag.
-func (d *Dir) ReadWhole(name string, tag [32]byte) (plain []byte, err error) {
-	r, err := d.open(name, kindWhole, tag)
+func (d *Dir) ReadWhole(name string, tag [32]byte) ([]byte, error) {
+	return d.readPlain(name, kindWhole, tag)
+}
+
+// readPlain reads what writePlain wrote.
+func (d *Dir) readPlain(name string, kind uint16, tag [32]byte) (plain []byte, err error) {
+	r, err := d.open(name, kind, tag)
 	if err != nil {
 		return nil, err
 	}

@@ -79,9 +79,7 @@ func (w *partWriter) close() error {
 // newFrame draws an id for a file and asks the sealer what it adds.
 func newFrame(s Sealer, kind uint16, plain uint64) (frame, error) {
 	f := frame{kind: kind, plain: plain}
-	if _, err := rand.Read(f.id[:]); err != nil {
-		return f, fmt.Errorf("gallery file: draw an id: %w", err)
-	}
+	rand.Read(f.id[:])
 	sealed, err := s.Seal(nil, nil)
 	if err != nil {
 		return f, fmt.Errorf("gallery file: %w", err)

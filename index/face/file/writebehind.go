@@ -5,6 +5,8 @@ import (
 	"sync"
 	"sync/atomic"
 	"time"
+
+	"vigie/internal/wait"
 )
 
 // retryPause is the wait after a write that failed.
@@ -29,10 +31,7 @@ func (s *Scheduler) Add(changes int) {
 		return
 	}
 	s.pending.Add(int64(changes))
-	select {
-	case s.wake <- struct{}{}:
-	default:
-	}
+	wait.Wake(s.wake)
 }
 
 // Pending returns the number of unwritten changes.
@@ -47,14 +46,14 @@ func (s *Scheduler) Start(maxDelay, pause time.Duration, enough func() int, save
 	s.started.Do(func() {
 		s.loop.Go(func() {
 			for s.waitUntilDue(maxDelay, enough) {
-				wait := pause
+				rest := pause
 				if save(context.Background()) != nil {
-					wait = retryPause
+					rest = retryPause
 				}
 				select {
 				case <-s.stop:
 					return
-				case <-time.After(wait):
+				case <-time.After(rest):
 				}
 				if s.Pending() > 0 {
 					s.Add(1)

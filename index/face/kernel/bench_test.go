@@ -20,7 +20,7 @@ func benchGallery(b *testing.B, rows, planes int, share float64) *gallery {
 	const sample = 128
 	small := newGallery(r, planes, sample, extremes{code: -1})
 	small.weights.Set(&small.all, &[Parts]uint32{8, 4, 8, 4}, MaxShiftLow) // as AVX2 wants it for several
-	g := &gallery{planes: planes, weights: small.weights, targets: small.targets, hints: After(int(share*4096), 4096)}
+	g := &gallery{planes: planes, weights: small.weights, targets: small.targets}
 	repeat := func(p []byte, times int) []byte {
 		out := hugeBytes(len(p) * times)[:0]
 		for range times {
@@ -96,7 +96,7 @@ func BenchmarkSurvivors(b *testing.B) {
 			b.Run(fmt.Sprintf("%v/%s", share, s.Name()), func(b *testing.B) {
 				out, sums := make([]uint32, rows+Lanes), make([]int32, rows+Lanes)
 				for b.Loop() {
-					s.Scan(g.first, rows, &g.weights, g.thr[1], g.hints, 0, out, sums)
+					s.Scan(g.first, rows, &g.weights, g.thr[1], 0, out, sums)
 				}
 				perRow(b, rows, len(g.first))
 			})

@@ -49,10 +49,8 @@ func TestNoAccessOutOfBounds(t *testing.T) {
 				rows := guardedCopy(t, g.rows[:lanes*RowSize(planes)])
 				w, targets := &guardedCopy(t, []Weights{g.weights})[0], &guardedCopy(t, []Targets{g.targets})[0]
 				out, all := guarded[uint32](t, lanes+Lanes), guarded[int32](t, lanes+Lanes)
-				for _, guard.hints = range []Hints{0, Many, Cached, Many | Cached} {
-					if n := guard.scan(s, lanes, -1<<31, 0, out, all); n != lanes {
-						t.Errorf("Scan: %d of %d lanes", n, lanes)
-					}
+				if n := guard.scan(s, lanes, -1<<31, 0, out, all); n != lanes {
+					t.Errorf("Scan: %d of %d lanes", n, lanes)
 				}
 				ids, sums := guarded[uint32](t, lanes), guarded[int32](t, lanes)
 				for i := range ids {

@@ -79,21 +79,19 @@ func checkScan(t *testing.T, s *Set, g *gallery, lanes int, d int64, base uint32
 	}
 	out, sums := make([]uint32, lanes+Lanes), make([]int32, lanes+Lanes)
 	ids, want := modelScan(g, g.planes, lanes, thr, base)
-	for _, g.hints = range []Hints{0, Many, Cached, Many | Cached} {
-		n := g.scan(s, lanes, thr, base, out, sums)
-		if !slices.Equal(ids, out[:n]) || !slices.Equal(want, sums[:n]) {
-			t.Fatalf("%d planes, %d lanes, threshold %d, hints %d (-model +kernel):\n%s%s",
-				g.planes, lanes, thr, g.hints, cmp.Diff(ids, out[:n:n]), cmp.Diff(want, sums[:n:n]))
-		}
+	n := g.scan(s, lanes, thr, base, out, sums)
+	if !slices.Equal(ids, out[:n]) || !slices.Equal(want, sums[:n]) {
+		t.Fatalf("%d planes, %d lanes, threshold %d (-model +kernel):\n%s%s",
+			g.planes, lanes, thr, cmp.Diff(ids, out[:n:n]), cmp.Diff(want, sums[:n:n]))
 	}
 }
 
 // scan scans as many planes as the gallery's rows are beside.
 func (g *gallery) scan(s *Set, lanes int, thr int32, base uint32, out []uint32, sums []int32) int {
 	if g.planes == 1 {
-		return s.Scan(g.first, lanes, &g.weights, thr, g.hints, base, out, sums)
+		return s.Scan(g.first, lanes, &g.weights, thr, base, out, sums)
 	}
-	return s.ScanBoth(g.first, g.second, lanes, &g.weights, thr, g.hints, base, out, sums)
+	return s.ScanBoth(g.first, g.second, lanes, &g.weights, thr, base, out, sums)
 }
 
 func TestRefineMatchesModel(t *testing.T) {
@@ -170,13 +168,13 @@ func TestMisusePanics(t *testing.T) {
 		"low shift":    func(*Set) { (&Weights{}).Set(none, &[Parts]uint32{9}, 0) },
 		"high shift":   func(*Set) { (&Weights{}).Set(none, &[Parts]uint32{3: 9}, 0) },
 		"never set":    func(s *Set) { s.Refine(rows, &Targets{}, 0, ids, sums) },
-		"short plane":  func(s *Set) { s.Scan(first[1:], 33, w, 0, 0, 0, out, sums) },
-		"short planes": func(s *Set) { s.ScanBoth(first, second[1:], 33, w, 0, Many, 0, out, sums) },
-		"short first":  func(s *Set) { s.ScanBoth(first[1:], second, 33, w, 0, Many, 0, out, sums) },
-		"out":          func(s *Set) { s.Scan(first, 64, w, 0, 0, 0, out[1:], sums) },
-		"sums":         func(s *Set) { s.Scan(first, 64, w, 0, 0, 0, out, sums[1:]) },
-		"negative":     func(s *Set) { s.Scan(first, -1, w, 0, 0, 0, out, sums) },
-		"ids wrap":     func(s *Set) { s.Scan(first, 2, w, 0, 0, math.MaxUint32, out, sums) },
+		"short plane":  func(s *Set) { s.Scan(first[1:], 33, w, 0, 0, out, sums) },
+		"short planes": func(s *Set) { s.ScanBoth(first, second[1:], 33, w, 0, 0, out, sums) },
+		"short first":  func(s *Set) { s.ScanBoth(first[1:], second, 33, w, 0, 0, out, sums) },
+		"out":          func(s *Set) { s.Scan(first, 64, w, 0, 0, out[1:], sums) },
+		"sums":         func(s *Set) { s.Scan(first, 64, w, 0, 0, out, sums[1:]) },
+		"negative":     func(s *Set) { s.Scan(first, -1, w, 0, 0, out, sums) },
+		"ids wrap":     func(s *Set) { s.Scan(first, 2, w, 0, math.MaxUint32, out, sums) },
 		"few sums":     func(s *Set) { s.Refine(rows, one, 0, ids, sums[:1]) },
 		"rows":         func(s *Set) { s.Refine(rows[1:], one, 0, ids, sums) },
 		"deep id":      func(s *Set) { s.Deepen(second[1:], w, 0, ids, sums) },
@@ -216,9 +214,9 @@ func TestHeavyWeights(t *testing.T) {
 		w.Set(&c.all, &[Parts]uint32{}, 0)
 		for _, s := range Available() {
 			for i, f := range []func(){
-				func() { s.Scan(first, Lanes, w, 0, 0, 0, out, sums) },
+				func() { s.Scan(first, Lanes, w, 0, 0, out, sums) },
 				func() { s.ScanAll(first, Lanes, 0, []Wanted{{Weights: w, IDs: out, Sums: sums}}, nil, &Rooms{}) },
-				func() { s.ScanBoth(first, second, Lanes, w, 0, 0, 0, out, sums) },
+				func() { s.ScanBoth(first, second, Lanes, w, 0, 0, out, sums) },
 				func() { s.Deepen(second, w, 0, []uint32{0}, sums) },
 			} {
 				if got, want := panics(f), 1+i/2 >= c.planes; got != want {

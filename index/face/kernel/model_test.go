@@ -106,7 +106,6 @@ type gallery struct {
 	shiftBias     uint32
 	targets       Targets
 	thr           [MaxPlanes + 1]int32 // for so many planes
-	hints         Hints                // told to scans
 }
 
 // extremes are the corners of the input space that fill visits.

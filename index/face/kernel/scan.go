@@ -1,23 +1,5 @@
 package kernel
 
-// Hints describe what a scan may expect. No Set uses them; they remain for the programs that pass them.
-type Hints uint32
-
-const (
-	// Many says that many lanes will pass.
-	Many Hints = 1 << iota
-	// Cached says that the planes are likely to lie in a cache.
-	Cached
-)
-
-// After gives the Hints for a scan that follows one in which so many of some lanes passed.
-func After(passed, lanes int) Hints {
-	if passed > lanes/400 {
-		return Many
-	}
-	return 0
-}
-
 // Scan writes to out the ids base+v of the lanes v < lanes of the first plane, in
 // ascending order, for which
 //
@@ -30,7 +12,7 @@ func After(passed, lanes int) Hints {
 // The plane starts at a block and holds whole blocks. The bytes of lanes from lanes
 // on may be anything, and may be written meanwhile. out and sums need room for
 // lanes+32 values; what they hold after the result is undefined.
-func (s *Set) Scan(first []byte, lanes int, w *Weights, thr int32, _ Hints, base uint32, out []uint32, sums []int32) int {
+func (s *Set) Scan(first []byte, lanes int, w *Weights, thr int32, base uint32, out []uint32, sums []int32) int {
 	s.check(w, 1)
 	blocks := blocksOf(lanes, base, out, sums)
 	if len(first) < blocks*FirstBlock {
@@ -44,7 +26,7 @@ func (s *Set) Scan(first []byte, lanes int, w *Weights, thr int32, _ Hints, base
 
 // ScanBoth is Scan for two planes: the second plane's bias and the sums of parts 2
 // and 3 are added.
-func (s *Set) ScanBoth(first, second []byte, lanes int, w *Weights, thr int32, _ Hints, base uint32, out []uint32, sums []int32) int {
+func (s *Set) ScanBoth(first, second []byte, lanes int, w *Weights, thr int32, base uint32, out []uint32, sums []int32) int {
 	s.check(w, 2)
 	blocks := blocksOf(lanes, base, out, sums)
 	if len(first) < blocks*FirstBlock || len(second) < blocks*SecondBlock {

@@ -8,7 +8,6 @@ const Together = 16
 type Wanted struct {
 	Weights *Weights
 	Thr     int32
-	Hints   Hints
 	// Over, unless it is 0, promises that no lane that matters has a sum above Thr+Over.
 	// Then sums may be too high, by up to twice the unit of the biases, and lanes that
 	// reach Thr with them be given too; and lanes far below Thr, with sums far too high.

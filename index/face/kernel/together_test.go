@@ -45,7 +45,7 @@ func several(r *rand.Rand, g *gallery, n, lanes int) (all []Wanted) {
 			over = uint32(most-int64(thr)) + r.Uint32N(3)
 		}
 		all = append(all, Wanted{
-			Weights: q, Thr: thr, Hints: Hints(r.IntN(4)), Over: over,
+			Weights: q, Thr: thr, Over: over,
 			IDs: make([]uint32, lanes+2*Lanes), Sums: make([]int32, lanes+2*Lanes),
 		})
 	}
@@ -118,7 +118,7 @@ func BenchmarkScanAll(b *testing.B) {
 				var rooms Rooms
 				all := make([]Wanted, n)
 				for i := range all {
-					all[i] = Wanted{Weights: &g.weights, Thr: g.thr[1], Over: 1 << 25, Hints: Many, IDs: make([]uint32, rows+2*Lanes), Sums: make([]int32, rows+2*Lanes)}
+					all[i] = Wanted{Weights: &g.weights, Thr: g.thr[1], Over: 1 << 25, IDs: make([]uint32, rows+2*Lanes), Sums: make([]int32, rows+2*Lanes)}
 				}
 				for b.Loop() {
 					Best().ScanAll(g.first, rows, 0, all, g.rows, &rooms)
