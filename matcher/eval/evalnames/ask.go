@@ -35,13 +35,17 @@ type outcome struct {
 // ours searches our index.
 func ours(x *name.Index) finder {
 	return func(ctx context.Context, full string) ([]Found, error) {
-		list, err := x.Search(ctx, watchlist.NameQuery{Names: []watchlist.Name{{Full: full}}, K: candidates})
-		out := make([]Found, len(list))
-		for i, m := range list {
-			out[i] = Found{string(m.Entry), m.Score}
-		}
-		return out, err
+		return search(ctx, x, watchlist.Name{Full: full})
 	}
+}
+
+func search(ctx context.Context, x *name.Index, names ...watchlist.Name) ([]Found, error) {
+	list, err := x.Search(ctx, watchlist.NameQuery{Names: names, K: candidates})
+	out := make([]Found, len(list))
+	for i, m := range list {
+		out[i] = Found{string(m.Entry), m.Score}
+	}
+	return out, err
 }
 
 // ask searches one name after another.

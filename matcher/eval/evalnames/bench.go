@@ -9,6 +9,7 @@ import (
 	"vigie/index/name"
 	"vigie/matcher"
 	"vigie/matcher/eval"
+	"vigie/matcher/score"
 	"vigie/watchlist"
 	"vigie/watchlist/names"
 )
@@ -28,11 +29,11 @@ type BenchOptions struct {
 
 // Bench is what `make bench-names` found about accuracy. No name is in it.
 type Bench struct {
-	Version   string            `json:"version"`
-	Threshold float64           `json:"threshold"`
-	Seed      uint64            `json:"seed"`
-	Hashes    map[string]string `json:"sha256"`
-	ListSize  int               `json:"list_names"`
+	Version   string             `json:"version"`
+	Threshold float64            `json:"threshold"`
+	Seed      uint64             `json:"seed"`
+	Files     []score.CohortFile `json:"files"`
+	ListSize  int                `json:"list_names"`
 	// Recalls are the mated sets.
 	Recalls []Recall   `json:"recalls"`
 	Links   FalseLinks `json:"false_links"`
@@ -73,7 +74,7 @@ func RunBench(ctx context.Context, o BenchOptions) (*Bench, error) {
 			return nil, fmt.Errorf("bench names: %s: %w", step.what, err)
 		}
 	}
-	b.Hashes = o.Data.Hashes
+	b.Files = o.Data.files
 	return &b.Bench, nil
 }
 
@@ -165,7 +166,7 @@ func (b *bench) regionList(targets []person) ([]*watchlist.Entry, error) {
 	for _, p := range ofac {
 		out = append(out, entry("o"+p.id, append([]string{p.primary}, p.aliases...)...))
 	}
-	others, err := b.Data.column("yente/negatives_global.csv.gz", 0, false)
+	others, err := b.Data.column("yente/negatives_global.csv.gz", 0, true)
 	if err != nil {
 		return nil, err
 	}

@@ -39,8 +39,8 @@ func TestBench(t *testing.T) {
 		t.Fatal(err)
 	}
 	t.Logf("\n%s", b.Markdown())
-	if len(b.Hashes) < 6 || b.ListSize < 15_000 {
-		t.Errorf("%d files, %d names", len(b.Hashes), b.ListSize)
+	if len(b.Files) < 6 || b.ListSize < 15_000 {
+		t.Errorf("%d files, %d names", len(b.Files), b.ListSize)
 	}
 	rules, table := b.region(setRules), b.region(setTable)
 	floor := func(what string, got, least float64) {
@@ -205,7 +205,7 @@ func TestStrangeNames(t *testing.T) {
 	defer x.Close()
 	for _, s := range strange {
 		start := time.Now()
-		found, err := answer(t.Context(), x, s.name)
+		found, err := ours(x)(t.Context(), s.name)
 		if took := time.Since(start); err != nil || took > 500*time.Millisecond || len(found) > candidates {
 			t.Errorf("%s: %d candidates in %v, %v", s.what, len(found), took, err)
 		}

@@ -101,11 +101,11 @@ func (b *bench) alertSet(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	positives, err := b.Data.column("yente/positives_us_congress_untreated.csv.gz", 0, false)
+	positives, err := b.Data.column("yente/positives_us_congress_untreated.csv.gz", 0, true)
 	if err != nil {
 		return err
 	}
-	strangers, err := b.Data.column("yente/negatives_global.csv.gz", 0, false)
+	strangers, err := b.Data.column("yente/negatives_global.csv.gz", 0, true)
 	if err != nil {
 		return err
 	}

@@ -96,7 +96,7 @@ func (b *bench) pairSet(context.Context) error {
 	if err != nil {
 		return fmt.Errorf("read the pairs: %w", err)
 	}
-	b.Data.Hashes[file] = hash
+	b.Data.files = append(b.Data.files, score.CohortFile{Name: file, SHA256: hash})
 	list, err := readPairs(bytes.NewReader(content))
 	if err != nil {
 		return err

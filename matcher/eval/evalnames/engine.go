@@ -39,8 +39,6 @@ type Engine struct {
 	URL string
 	// Threshold is the score from which its answer counts as an alert.
 	Threshold float64
-	// Client may be nil.
-	Client *http.Client
 }
 
 const (
@@ -62,10 +60,7 @@ func (e *Engine) finder() (finder, error) {
 	if u.Path == "" || u.Path == "/" {
 		u.Path = path
 	}
-	client := e.Client
-	if client == nil {
-		client = &http.Client{Timeout: engineTimeout}
-	}
+	client := &http.Client{Timeout: engineTimeout}
 	return func(ctx context.Context, name string) ([]Found, error) {
 		req, err := e.request(ctx, *u, name)
 		if err != nil {

@@ -2,13 +2,9 @@ package evalnames
 
 import (
 	"errors"
-	"fmt"
 	"hash/fnv"
 	"io/fs"
-	"path/filepath"
-	"slices"
 
-	"vigie/matcher/eval"
 	"vigie/matcher/score"
 	"vigie/watchlist"
 )
@@ -32,25 +28,6 @@ type data struct {
 	figures []Person
 }
 
-// reader reads the files of a folder and notes their digests.
-type reader struct {
-	dir   string
-	files []score.CohortFile
-}
-
-// rows gives the records of a CSV file without its header.
-func (r *reader) rows(name string, header bool) ([][]string, error) {
-	rows, hash, err := eval.ReadCSV(filepath.Join(r.dir, filepath.FromSlash(name)), header)
-	if err != nil {
-		return nil, fmt.Errorf("name data: %w", err)
-	}
-	r.files = append(r.files, score.CohortFile{Name: name, SHA256: hash})
-	if len(rows) == 0 {
-		return nil, fmt.Errorf("name data: %s is empty", name)
-	}
-	return rows, nil
-}
-
 // foldOf deals by a key: equal keys, equal fold.
 func foldOf(key string) int {
 	h := fnv.New32a()
@@ -62,17 +39,17 @@ func full(s string) watchlist.Name { return watchlist.Name{Kind: watchlist.NameP
 
 // readData reads the folder of names.
 func readData(dir string, strangers int) (*data, error) {
-	r := &reader{dir: dir}
+	r := OpenData(dir)
 	d := &data{}
-	region, err := r.region()
+	region, err := r.readFamilies()
 	if err != nil {
 		return nil, err
 	}
 	d.region = drawRegion(region)
-	if d.ofac, err = r.readAliases("ofac/ofac_individual_alias_pairs.csv", ""); err != nil {
+	if d.ofac, err = dealAliased(r.ofac()); err != nil {
 		return nil, err
 	}
-	if d.un, err = r.readAliases("un/un_individual_alias_pairs.csv", "Good"); err != nil {
+	if d.un, err = dealAliased(r.un("Good")); err != nil {
 		return nil, err
 	}
 	bench, err := r.rows("nomenklatura/name_bench_cases.csv", true)
@@ -103,16 +80,16 @@ func readData(dir string, strangers int) (*data, error) {
 	return d, nil
 }
 
-// readAliases reads rows of id, name, quality and alias. With a quality, it keeps only the aliases that have it.
-func (r *reader) readAliases(file, quality string) (people []fitPerson, err error) {
-	rows, err := r.rows(file, true)
-	rows = slices.DeleteFunc(rows, func(row []string) bool { return len(row) < 4 || quality != "" && row[2] != quality })
-	for _, own := range eval.GroupBy(rows, func(row []string) string { return row[0] }) {
-		p := fitPerson{fold: foldOf(own[0][0]), names: []watchlist.Name{full(own[0][1])}}
-		for _, row := range own {
-			p.names = append(p.names, full(row[3]))
+// dealAliased deals the people who have an alias into folds. It passes an error on.
+func dealAliased(list []listed, err error) (people []fitPerson, _ error) {
+	for _, l := range list {
+		p := fitPerson{fold: foldOf(l.id), names: []watchlist.Name{full(l.primary)}}
+		for _, alias := range l.aliases {
+			p.names = append(p.names, full(alias))
 		}
-		people = append(people, p)
+		if len(l.aliases) > 0 {
+			people = append(people, p)
+		}
 	}
 	return people, err
 }

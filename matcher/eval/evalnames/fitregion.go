@@ -36,12 +36,12 @@ type Region struct{ given, surnames []family }
 // Written is a made-up person's name, from which documents are written.
 type Written struct{ words []family }
 
-func (r *reader) region() (*Region, error) {
-	counts, err := r.rows("senegal_name_token_counts.csv", true)
+func (d *Data) readFamilies() (*Region, error) {
+	counts, err := d.rows("senegal_name_token_counts.csv", true)
 	if err != nil {
 		return nil, err
 	}
-	variants, err := r.rows("west_african_variants.csv", true)
+	variants, err := d.rows("west_african_variants.csv", true)
 	if err != nil {
 		return nil, err
 	}

@@ -13,8 +13,8 @@ import (
 
 // ReadOfficials reads the names that the counts of a folder of labelled names list, in Latin letters.
 func ReadOfficials(dir string) (*Region, error) {
-	r := &reader{dir: dir}
-	g, err := r.region()
+	r := OpenData(dir)
+	g, err := r.readFamilies()
 	if err != nil {
 		return nil, err
 	}

@@ -2,10 +2,12 @@ package evalnames
 
 import (
 	"math/rand/v2"
+	"slices"
 	"strconv"
 	"strings"
 	"unicode"
 
+	"vigie/matcher/eval"
 	"vigie/watchlist"
 )
 
@@ -17,13 +19,12 @@ type listed struct {
 
 // ofac gives the individuals of the OFAC list that have an alias.
 func (d *Data) ofac() ([]listed, error) {
-	rows, err := d.rows("ofac/ofac_individual_alias_pairs.csv", false)
-	return group(rows, 0, 1, 3, nil), err
+	return d.readAliases("ofac/ofac_individual_alias_pairs.csv", "")
 }
 
 // ofacRows gives an entry for each row of the OFAC list: people, firms and ships.
 func (d *Data) ofacRows() (entries []*watchlist.Entry, err error) {
-	rows, err := d.column("ofac/sdn_bench.csv.gz", 1, true)
+	rows, err := d.column("ofac/sdn_bench.csv.gz", 1, false)
 	for i, n := range rows {
 		entries = append(entries, entry("o"+strconv.Itoa(i), n))
 	}
@@ -33,30 +34,24 @@ func (d *Data) ofacRows() (entries []*watchlist.Entry, err error) {
 // un gives the individuals of the UN list with their aliases of a quality, Good
 // or Low.
 func (d *Data) un(quality string) ([]listed, error) {
-	rows, err := d.rows("un/un_individual_alias_pairs.csv", false)
-	return group(rows, 0, 1, 3, func(r []string) bool { return r[2] == quality }), err
+	return d.readAliases("un/un_individual_alias_pairs.csv", quality)
 }
 
-// group gathers rows into people; a row that keep refuses adds the person and no
+// readAliases gathers rows of id, name, quality and alias into people. With a quality, a row of another one adds the person and no
 // alias. Short rows are left out.
-func group(rows [][]string, id, primary, alias int, keep func([]string) bool) []listed {
-	at := map[string]int{}
-	var out []listed
-	for _, r := range rows {
-		if len(r) <= max(id, primary, alias) {
-			continue
+func (d *Data) readAliases(file, quality string) (people []listed, err error) {
+	rows, err := d.rows(file, true)
+	rows = slices.DeleteFunc(rows, func(row []string) bool { return len(row) < 4 })
+	for _, own := range eval.GroupBy(rows, func(row []string) string { return row[0] }) {
+		p := listed{id: own[0][0], primary: own[0][1]}
+		for _, row := range own {
+			if quality == "" || row[2] == quality {
+				p.aliases = append(p.aliases, row[3])
+			}
 		}
-		i, ok := at[r[id]]
-		if !ok {
-			i = len(out)
-			at[r[id]] = i
-			out = append(out, listed{id: r[id], primary: r[primary]})
-		}
-		if keep == nil || keep(r) {
-			out[i].aliases = append(out[i].aliases, r[alias])
-		}
+		people = append(people, p)
 	}
-	return out
+	return people, err
 }
 
 // entry makes an active entry of names, the first one primary.

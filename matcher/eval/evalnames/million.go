@@ -38,7 +38,7 @@ type Large struct {
 
 // Counts reads the frequencies of given names and surnames.
 func (d *Data) Counts() ([]eval.Counted, error) {
-	rows, err := d.rows("senegal_name_token_counts.csv", false)
+	rows, err := d.rows("senegal_name_token_counts.csv", true)
 	if err != nil {
 		return nil, err
 	}
@@ -103,10 +103,6 @@ func drawSearches(list []string, o LargeOptions) (searches []query) {
 	return searches
 }
 
-func answer(ctx context.Context, x *name.Index, full string) ([]watchlist.NameMatch, error) {
-	return x.Search(ctx, watchlist.NameQuery{Names: []watchlist.Name{{Full: full}}, K: candidates})
-}
-
 // passes is how often each query is asked: its latency is the least of them, since
 // other programs run on the machine as well.
 const passes = 3
@@ -118,7 +114,7 @@ func (r *Large) latencies(ctx context.Context, x *name.Index, queries []query) e
 	for pass := range passes + 1 {
 		for i, q := range queries {
 			start := time.Now()
-			if _, err := answer(ctx, x, q.name); err != nil {
+			if _, err := search(ctx, x, watchlist.Name{Full: q.name}); err != nil {
 				return err
 			}
 			if d := time.Since(start); pass <= 1 || d < took[i] {

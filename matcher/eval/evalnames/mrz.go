@@ -6,7 +6,6 @@ import (
 	"math/rand/v2"
 	"slices"
 	"strings"
-	"time"
 
 	"vigie/index/name"
 	"vigie/watchlist"
@@ -177,25 +176,17 @@ func (b *bench) zoneSet(ctx context.Context) error {
 
 // askZones reads and searches one zone after another.
 func askZones(ctx context.Context, x *name.Index, queries []zoneQuery) ([]outcome, error) {
-	out := make([]outcome, len(queries))
+	list := make([]asked, len(queries))
 	for i, q := range queries {
-		d, err := mrz.ParseAt(q.lines, 2026)
-		if err != nil {
-			return nil, fmt.Errorf("zone %d: %w", i, err)
-		}
-		start := time.Now()
-		found, err := x.Search(ctx, watchlist.NameQuery{Names: d.Names(), K: candidates})
+		list[i] = asked{strings.Join(q.lines, "\n"), q.id, q.id}
+	}
+	return ask(ctx, func(ctx context.Context, zone string) ([]Found, error) {
+		d, err := mrz.ParseAt(strings.Split(zone, "\n"), 2026)
 		if err != nil {
 			return nil, err
 		}
-		o := outcome{asked: asked{id: q.id, cluster: q.id}, took: time.Since(start), found: len(found) > 0}
-		o.rank = slices.IndexFunc(found, func(m watchlist.NameMatch) bool { return string(m.Entry) == q.id })
-		if o.rank >= 0 {
-			o.score = found[o.rank].Score
-		}
-		out[i] = o
-	}
-	return out, nil
+		return search(ctx, x, d.Names()...)
+	}, list, func(int, int) {})
 }
 
 // zoneErrors names a number of reading errors.

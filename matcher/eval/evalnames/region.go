@@ -16,7 +16,7 @@ var orthographies = []string{"fr", "en", "pt", "wo", "bm", "ar"}
 type region map[string]map[string]map[string][]string
 
 func (d *Data) region() (region, error) {
-	rows, err := d.rows("west_african_variants.csv", false)
+	rows, err := d.rows("west_african_variants.csv", true)
 	if err != nil {
 		return nil, err
 	}

@@ -186,7 +186,7 @@ func throughput(ctx context.Context, x *name.Index, queries []query, r *Report) 
 	}
 	start := time.Now()
 	err := eval.RunQueue(runtime.GOMAXPROCS(0), len(queries), func(i int) error {
-		_, err := answer(ctx, x, queries[i].name)
+		_, err := search(ctx, x, watchlist.Name{Full: queries[i].name})
 		return err
 	})
 	r.QPS = float64(len(queries)) / time.Since(start).Seconds()
