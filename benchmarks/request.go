@@ -126,22 +126,5 @@ func EncodeImport(first, n int, entry func(i int) map[string]any) json.RawMessag
 	return EncodeJSON(map[string]any{"label": "benchmark", "lines": lines})
 }
 
-// DocumentLines is the number of reported documents in one request of an import.
-const DocumentLines = 500
-
 // MakePassportNumber returns the number of the n-th made-up passport.
 func MakePassportNumber(n int) string { return fmt.Sprintf("A%08d", 10_000_019+7*n) }
-
-// EncodeStolenPassports returns the request of an import of n stolen Senegalese passports that begins at the passport first.
-func EncodeStolenPassports(first, n int) json.RawMessage {
-	now := time.Now().UTC()
-	var lines []map[string]any
-	for i := first; i < min(first+DocumentLines, n); i++ {
-		lines = append(lines, map[string]any{"line": i + 1, "report": map[string]any{
-			"type": "passport", "number": MakePassportNumber(i), "issuer": "SEN", "status": "stolen", "specimen": true,
-			"reported": now.AddDate(0, -1, 0).Format(time.DateOnly), "reference": fmt.Sprint("PV ", i),
-			"keep_until": now.AddDate(ExpireAfter, 0, 0).Format(time.RFC3339),
-		}})
-	}
-	return EncodeJSON(map[string]any{"lines": lines})
-}

@@ -20,10 +20,7 @@ const (
 	progressEvery = 5 * time.Second
 )
 
-// WebSource downloads the files from the folder at an address, until ctx ends or a download stalls.
-func WebSource(ctx context.Context, folder *url.URL) Source { return Download(ctx, folder, io.Discard) }
-
-// Download is WebSource that writes a line of progress every few seconds.
+// Download downloads the files from the folder at an address, until ctx ends or a download stalls. It writes a line of progress every few seconds.
 func Download(ctx context.Context, folder *url.URL, progress io.Writer) Source {
 	ctx, cancel := context.WithCancelCause(ctx)
 	return func(name string) (io.ReadCloser, string, error) {

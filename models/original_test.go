@@ -1,6 +1,7 @@
 package models
 
 import (
+	"io"
 	"net/http"
 	"net/http/httptest"
 	"net/url"
@@ -56,7 +57,7 @@ func TestInstallOriginalFromWeb(t *testing.T) {
 			t.Fatal(err)
 		}
 		dir := filepath.Join(t.TempDir(), "new")
-		err = InstallOriginal(r, WebSource(t.Context(), folder), dir)
+		err = InstallOriginal(r, Download(t.Context(), folder, io.Discard), dir)
 		server.Close()
 		if want == "" {
 			if p := VerifyFile(r.File, filepath.Join(dir, r.File.Name), ""); err != nil || p != nil {

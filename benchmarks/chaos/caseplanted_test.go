@@ -123,7 +123,7 @@ func awaitFindings(ctx context.Context, t *testing.T, x *trial, want ...Kind) {
 
 func TestPlantedFaultsAreCaught(t *testing.T) {
 	testkit.MarkSize(t, testkit.Large)
-	binary, err := benchmarks.ProvideBinary(t.TempDir())
+	binary, err := provideBinary(t.TempDir())
 	must(t, err)
 	ctx, cancel := context.WithTimeout(t.Context(), 8*time.Minute)
 	defer cancel()

@@ -7,14 +7,13 @@ import (
 	"strings"
 	"testing"
 
-	"vigie/benchmarks"
 	"vigie/internal/testkit"
 )
 
 // TestChaos is the short form: one round of each fault, on real processes.
 func TestChaos(t *testing.T) {
 	testkit.MarkSize(t, testkit.Medium)
-	binary, err := benchmarks.ProvideBinary(t.TempDir())
+	binary, err := provideBinary(t.TempDir())
 	must(t, err)
 	say := func(s string) { t.Log(s) }
 	res, err := Run(t.Context(), Options{Binary: binary, Dir: t.TempDir(), Rounds: len(faults()), Seed: 1, Say: say})

@@ -72,8 +72,8 @@ func (c *homeCountry) importLines(path string, body any) error {
 
 // importDocuments reports the passports with the numbers from first up to end as stolen.
 func (c *homeCountry) importDocuments(first, end int) error {
-	for at := first; at < end; at += benchmarks.DocumentLines {
-		if err := c.importLines("/v1/documents/imports/lost", benchmarks.EncodeStolenPassports(at, end)); err != nil {
+	for at := first; at < end; at += DocumentLines {
+		if err := c.importLines("/v1/documents/imports/lost", EncodeStolenPassports(at, end)); err != nil {
 			return err
 		}
 	}

@@ -33,9 +33,9 @@ func BenchmarkRestart(b *testing.B) {
 		b.Fatal(err)
 	}
 	defer c.Close()
-	requests := (*restartDocuments + benchmarks.DocumentLines - 1) / benchmarks.DocumentLines
+	requests := (*restartDocuments + DocumentLines - 1) / DocumentLines
 	err = eval.RunQueue(4, requests, func(i int) error {
-		body := benchmarks.EncodeStolenPassports(i*benchmarks.DocumentLines, *restartDocuments)
+		body := EncodeStolenPassports(i*DocumentLines, *restartDocuments)
 		return benchmarks.CallPatiently(b.Context(), c, 0, http.MethodPost, "/v1/documents/imports/lost", body, nil)
 	})
 	if err != nil {

@@ -2,7 +2,6 @@ package eval
 
 import (
 	"fmt"
-	"math"
 	"math/rand/v2"
 	"runtime"
 
@@ -149,14 +148,4 @@ func (p *Population) spread(noise, axes, rows []float32) {
 		return blas32.General{Rows: rows, Cols: p.dim, Stride: p.dim, Data: data}
 	}
 	blas32.Gemm(blas.NoTrans, blas.NoTrans, 1, m(n, noise), m(p.dim, axes), 1, m(n, rows))
-}
-
-// Distance is the Euclidean distance of two templates, summed in float64.
-func Distance(a, b []float32) float64 {
-	var s float64
-	for i, v := range a {
-		d := float64(v - b[i])
-		s += d * d
-	}
-	return math.Sqrt(s)
 }

@@ -208,7 +208,7 @@ func TestFoldsKeepPersonsTogether(t *testing.T) {
 // space that it is compared in has learned neither.
 func TestDisjointHasLearnedNeither(t *testing.T) {
 	in := population(9)
-	before, err := Disjoint(in, Options{}, crossFolds)
+	before, _, err := DisjointPool(in, Options{}, crossFolds)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -218,7 +218,7 @@ func TestDisjointHasLearnedNeither(t *testing.T) {
 	for i := range g[0].Template {
 		g[0].Template[i] += float32(r.NormFloat64())
 	}
-	after, err := Disjoint(in, Options{}, crossFolds)
+	after, _, err := DisjointPool(in, Options{}, crossFolds)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -11,7 +11,7 @@ type FoldSpace struct {
 	t    *space
 }
 
-// Spaces learns the person-disjoint spaces of Disjoint with more than two folds,
+// Spaces learns the person-disjoint spaces of DisjointPool with more than two folds,
 // one after the other, and shows each to visit, whose error ends it. It fails on an
 // unbalanced cohort.
 func Spaces(in Input, o Options, folds int, visit func(s *FoldSpace) error) error {

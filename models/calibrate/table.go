@@ -99,22 +99,13 @@ func (t *Table) strangers(excluded Pairs) []comparison {
 	return out
 }
 
-// Disjoint compares the photos of every group in spaces that were learned from
+// DisjointPool compares the photos of every group in spaces that were learned from
 // other persons. With two folds, each half is compared in the space of the other.
 // With more, every pair is compared once in each order, in the space learned
 // from all folds but those of its two persons; mates share a fold. Groups of fewer than
 // Options.MinPersons are compared and not learned from. It fails on an unbalanced cohort.
-func Disjoint(in Input, o Options, folds int) ([]*Table, error) {
-	o.learnFromLarge(in.Groups)
-	dim, err := in.check(o)
-	if err != nil {
-		return nil, fmt.Errorf("compare person-disjoint: %w", err)
-	}
-	return in.disjoint(o, dim, in.folds(folds), folds)
-}
-
-// DisjointPool is Disjoint with one more table, of all photos of all groups. A
-// label names one person in all groups.
+//
+// pool is one more table, of all photos of all groups. A label names one person in all groups.
 func DisjointPool(in Input, o Options, folds int) (groups []*Table, pool *Table, err error) {
 	o.learnFromLarge(in.Groups)
 	dim, err := in.check(o)

@@ -197,7 +197,7 @@ func checkIntervals(t *testing.T, m Metrics) {
 // Drawn once each, the persons give the figures themselves.
 func TestBootstrapWithoutDrawing(t *testing.T) {
 	set := drawnSet()
-	tables, err := calibrate.Disjoint(calibrate.Input{Model: "test", Groups: set.Templates(), Excluded: calibrate.Pairs{}}, calibrate.Options{}, disjointFolds)
+	tables, _, err := calibrate.DisjointPool(calibrate.Input{Model: "test", Groups: set.Templates(), Excluded: calibrate.Pairs{}}, calibrate.Options{}, disjointFolds)
 	if err != nil {
 		t.Fatal(err)
 	}

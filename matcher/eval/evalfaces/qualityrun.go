@@ -2,10 +2,8 @@ package evalfaces
 
 import (
 	"context"
-	"encoding/json"
 	"errors"
 	"fmt"
-	"io"
 
 	"vigie/models"
 )
@@ -62,11 +60,4 @@ func EvaluateQuality(set *Set, c *models.Calibration) (*QualityReport, error) {
 	r.ProbeSpread = spread(r.Gates, func(g Gate) Share { return g.Probe.Refused })
 	r.ReferenceSpread = spread(r.Gates, func(g Gate) Share { return g.Reference.Refused })
 	return r, nil
-}
-
-// WriteJSON writes the report.
-func (r *QualityReport) WriteJSON(w io.Writer) error {
-	e := json.NewEncoder(w)
-	e.SetIndent("", "  ")
-	return e.Encode(r)
 }

@@ -14,6 +14,7 @@ import (
 	"vigie/api/client"
 	"vigie/cluster/clustertest"
 	"vigie/cmd/internal/cli"
+	"vigie/matcher/eval"
 )
 
 // demoFlags are the flags of vigie demo.
@@ -181,18 +182,8 @@ const patience = 2 * time.Minute
 func await(ctx context.Context, what string, check func() (bool, error)) error {
 	ctx, cancel := context.WithTimeout(ctx, patience)
 	defer cancel()
-	for {
-		done, err := check()
-		if err != nil {
-			return fmt.Errorf("wait for %s: %w", what, err)
-		}
-		if done {
-			return nil
-		}
-		select {
-		case <-ctx.Done():
-			return fmt.Errorf("wait for %s: %w", what, ctx.Err())
-		case <-time.After(100 * time.Millisecond):
-		}
+	if err := eval.Poll(ctx, 100*time.Millisecond, check); err != nil {
+		return fmt.Errorf("wait for %s: %w", what, err)
 	}
+	return nil
 }

@@ -40,7 +40,7 @@ interval.`,
 				return err
 			}
 			if env.JSON {
-				return r.WriteJSON(env.Out)
+				return env.EmitJSON(r)
 			}
 			return printMarkdown(env, r.Markdown())
 		},

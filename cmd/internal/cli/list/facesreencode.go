@@ -10,6 +10,7 @@ import (
 
 	"vigie/api/client"
 	"vigie/cmd/internal/cli"
+	"vigie/internal/wait"
 )
 
 func facesReencodeCmd(env *cli.Env) *cobra.Command {
@@ -47,8 +48,8 @@ evaluation only. Restarting the node cancels --all.`,
 	return cmd
 }
 
-// followReencoding returns the node's progress: at once, or with wait when the node has come to rest.
-func followReencoding(ctx context.Context, env *cli.Env, wait bool) (client.Reencoding, error) {
+// followReencoding returns the node's progress: at once, or with waits when the node has come to rest.
+func followReencoding(ctx context.Context, env *cli.Env, waits bool) (client.Reencoding, error) {
 	for c, told := env.Client(), ""; ; {
 		st, err := cli.Answer[client.ClusterStatus](c.GetCluster(ctx))
 		if err != nil {
@@ -58,17 +59,15 @@ func followReencoding(ctx context.Context, env *cli.Env, wait bool) (client.Reen
 		switch {
 		case r.State == "":
 			return r, errors.New("this node re-encodes nothing: ask one that has a second encoder (faces.second) and is no edge post")
-		case !wait || r.State == client.ReencodingStateDone || r.State == client.ReencodingStateOnRequest:
+		case !waits || r.State == client.ReencodingStateDone || r.State == client.ReencodingStateOnRequest:
 			return r, nil
 		}
 		if line := cli.DescribeReencoding(r); line != told {
 			env.Note("%s", line)
 			told = line
 		}
-		select {
-		case <-ctx.Done():
-			return r, ctx.Err()
-		case <-time.After(time.Second):
+		if err := wait.Sleep(ctx, time.Second); err != nil {
+			return r, err
 		}
 	}
 }

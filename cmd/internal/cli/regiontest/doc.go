@@ -1,6 +1,6 @@
-// Package regiontest runs a home, its edge post and a partner country in a test's own process.
+// Package regiontest holds the tests that run a home, its edge post and a partner country in their own process. rig_test.go starts them:
 //
-//	r := regiontest.Start(t, regiontest.GuideShare)
+//	r := Start(t, GuideShare)
 //	officer := r.AddAccount(r.Post, "first.line", "officer")
 //	r.PostLink.Cut()
 //	officer.OK("match", "name", "Oumar BALDE", "--purpose", "test", "--reason", "trial")

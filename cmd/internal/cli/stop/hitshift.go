@@ -9,6 +9,7 @@ import (
 
 	"vigie/api/client"
 	"vigie/cmd/internal/cli"
+	"vigie/internal/wait"
 )
 
 const (
@@ -101,10 +102,7 @@ second confirmation is needed.`,
 					warned = true
 				}
 				if list.Version == seen {
-					select {
-					case <-ctx.Done():
-					case <-time.After(awaitPause):
-					}
+					wait.Until(ctx, time.After(awaitPause))
 				}
 				seen = list.Version
 			}

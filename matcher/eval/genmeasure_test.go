@@ -1,6 +1,7 @@
 package eval
 
 import (
+	"math"
 	"math/rand/v2"
 	"slices"
 )
@@ -60,4 +61,14 @@ func (p *Population) distances(seed uint64, pairs int) (impostor, mated []float6
 	slices.Sort(impostor)
 	slices.Sort(mated)
 	return impostor, mated, nil
+}
+
+// Distance is the Euclidean distance of two templates, summed in float64.
+func Distance(a, b []float32) float64 {
+	var s float64
+	for i, v := range a {
+		d := float64(v - b[i])
+		s += d * d
+	}
+	return math.Sqrt(s)
 }

@@ -1,4 +1,4 @@
-package benchmarks
+package chaos
 
 import (
 	"fmt"
@@ -7,8 +7,8 @@ import (
 	"path/filepath"
 )
 
-// ProvideBinary returns the program that VIGIE_BINARY names. Without that variable it builds one in dir, which has no face engine.
-func ProvideBinary(dir string) (string, error) {
+// provideBinary returns the program that VIGIE_BINARY names. Without that variable it builds one in dir, which has no face engine.
+func provideBinary(dir string) (string, error) {
 	if binary := os.Getenv("VIGIE_BINARY"); binary != "" {
 		return binary, nil
 	}
