@@ -109,7 +109,8 @@ func Import(ctx context.Context, c *clustertest.Cluster, batch string, n int, en
 			Rejected int
 			Results  []ListedEntry
 		}
-		if err := CallPatiently(ctx, c, 0, http.MethodPost, "/v1/imports/"+batch+"/entries", EncodeImport(first, n, entry), &out); err != nil {
+		body := EncodeImport(first, n, entry)
+		if err := CallPatiently(ctx, c, 0, http.MethodPost, "/v1/imports/"+batch+"/entries", body, &out); err != nil {
 			return nil, err
 		}
 		if out.Rejected > 0 {

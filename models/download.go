@@ -20,7 +20,8 @@ const (
 	progressEvery = 5 * time.Second
 )
 
-// Download downloads the files from the folder at an address, until ctx ends or a download stalls. It writes a line of progress every few seconds.
+// Download downloads the files from the folder at an address, until ctx ends or a download stalls. It writes a line of progress
+// every few seconds.
 func Download(ctx context.Context, folder *url.URL, progress io.Writer) Source {
 	ctx, cancel := context.WithCancelCause(ctx)
 	return func(name string) (io.ReadCloser, string, error) {

@@ -42,7 +42,8 @@ func (b *bench) listenToPost(ctx context.Context) (err error) {
 	if err != nil {
 		return err
 	}
-	post, err := benchmarks.StartCluster(ctx, clustertest.Options{Binary: b.Binary, Nodes: 1, Feed: invitation, Network: b.network, Host: 1})
+	options := clustertest.Options{Binary: b.Binary, Nodes: 1, Feed: invitation, Network: b.network, Host: 1}
+	post, err := benchmarks.StartCluster(ctx, options)
 	if err != nil {
 		return err
 	}

@@ -98,7 +98,8 @@ func (b *bench) once(ctx context.Context, rnd *rand.Rand, f fault, series string
 	if err != nil {
 		return err
 	}
-	w := startWriters(ctx, b.c, slices.DeleteFunc(benchmarks.ListNodes(b.c), func(i int) bool { return f.end != nil && i == leader }), series)
+	staying := slices.DeleteFunc(benchmarks.ListNodes(b.c), func(i int) bool { return f.end != nil && i == leader })
+	w := startWriters(ctx, b.c, staying, series)
 	defer w.stop()
 	begin := time.Now()
 	if err := w.until(ctx, begin); err != nil {

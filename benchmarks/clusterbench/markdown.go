@@ -46,8 +46,8 @@ func (r *Report) writeTable(b *eval.Page) {
 		for _, p := range passes {
 			failed += p.Failed
 		}
-		b.Rowf("%d | %s | %.0f | %.1f | %.1f | %s / %s | %.0f | %.2f | %d", w.Clients, face,
-			w.PerSecond, w.Latency.P50, w.Latency.P99, w.Cost.Leader, w.Cost.Follower, w.Bare.PerSecond, w.PerSecond/w.Bare.PerSecond, failed)
+		b.Rowf("%d | %s | %.0f | %.1f | %.1f | %s / %s | %.0f | %.2f | %d", w.Clients, face, w.PerSecond, w.Latency.P50, w.Latency.P99,
+			w.Cost.Leader, w.Cost.Follower, w.Bare.PerSecond, w.PerSecond/w.Bare.PerSecond, failed)
 	}
 }
 
@@ -56,7 +56,8 @@ func (r *Report) faultTable(b *eval.Page) {
 		return
 	}
 	b.WriteString("\n### Failover\n\n")
-	b.Head("fault | runs | write gap p50 | p99 | max | acknowledged | lost or wrong | until it is ready again or has handed over, p50 | p99")
+	b.Head("fault | runs | write gap p50 | p99 | max | acknowledged | lost or wrong",
+		"until it is ready again or has handed over, p50 | p99")
 	for _, g := range r.Faults {
 		b.Rowf("%s | %d | %.0f | %.0f | %.0f | %d | %d | %.0f | %.0f",
 			g.Fault, g.Runs, g.Gap.P50, g.Gap.P99, g.Gap.Max, g.Acked, g.Lost+g.Wrong, g.Step.P50, g.Step.P99)

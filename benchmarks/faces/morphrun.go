@@ -37,10 +37,11 @@ type Limit struct {
 // Markdown gives the report as a few sentences and a table.
 func (r *MorphReport) Markdown() string {
 	var b eval.Page
-	fmt.Fprintf(&b, "%d persons, and %d morphs of look-alikes of one sex and group; the engine refused %d more. Model `%s`, calibration `%s`.\n\n",
-		r.Persons, r.Morphs, r.Refused, r.Model, r.Calibration)
+	fmt.Fprintf(&b, "%d persons, and %d morphs of look-alikes of one sex and group; the engine refused %d more. "+
+		"Model `%s`, calibration `%s`.\n\n", r.Persons, r.Morphs, r.Refused, r.Model, r.Calibration)
 	fmt.Fprintf(&b, "Morphs that match both contributors at FMR 1e-3: %s.\n\n", r.Both)
-	fmt.Fprintf(&b, "The cue about a listed person notices %s of the attacks, and doubts %s of the honest documents.\n\n", r.Noticed, r.Doubted)
+	fmt.Fprintf(&b, "The cue about a listed person notices %s of the attacks, and doubts %s of the honest documents.\n\n",
+		r.Noticed, r.Doubted)
 	b.Head("limit | score | morphs doubted | honest documents doubted | honest pairs of different times doubted")
 	for _, l := range r.Limits {
 		b.Rowf("%s | %.3f | %s | %s | %v", l.Name, l.Score, l.Attacks, l.BonaFide, l.Aged)

@@ -164,7 +164,8 @@ func TestRun(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if r.Persons != 5 || r.Refused != 0 || r.Morphs < 2 || r.Limits[0].Attacks.Of != 2*r.Morphs || r.Noticed.Of != 2*r.Morphs || r.Doubted.Of != 5 {
+	if r.Persons != 5 || r.Refused != 0 || r.Morphs < 2 || r.Limits[0].Attacks.Of != 2*r.Morphs ||
+		r.Noticed.Of != 2*r.Morphs || r.Doubted.Of != 5 {
 		t.Errorf("%+v", r)
 	}
 	if text := r.Markdown(); !strings.Contains(text, "| BPCER 10 % |") || strings.Contains(text, "NaN") {

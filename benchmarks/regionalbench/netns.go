@@ -96,7 +96,8 @@ func (g *namespaces) link(a, b int) (*cable, error) {
 func (c *cable) slow(kbit int) error {
 	var errs []error
 	for _, end := range c.ends {
-		errs = append(errs, run("tc", "-n", end, "qdisc", "replace", "dev", c.name, "root", "tbf", "rate", strconv.Itoa(kbit)+"kbit", "burst", "4kb", "latency", "500ms"))
+		errs = append(errs, run("tc", "-n", end, "qdisc", "replace", "dev", c.name, "root",
+			"tbf", "rate", strconv.Itoa(kbit)+"kbit", "burst", "4kb", "latency", "500ms"))
 	}
 	return errors.Join(errs...)
 }
@@ -107,7 +108,8 @@ func (c *cable) cut(down bool) error {
 	var errs []error
 	for i, end := range c.ends {
 		if down {
-			errs = append(errs, run("ip", "-n", end, "neigh", "replace", c.to[i], "lladdr", "02:00:00:00:00:01", "nud", "permanent", "dev", c.name))
+			errs = append(errs, run("ip", "-n", end, "neigh", "replace", c.to[i],
+				"lladdr", "02:00:00:00:00:01", "nud", "permanent", "dev", c.name))
 		} else {
 			errs = append(errs, run("ip", "-n", end, "neigh", "delete", c.to[i], "dev", c.name))
 		}

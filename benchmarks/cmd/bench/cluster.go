@@ -38,7 +38,8 @@ func measureCluster(ctx context.Context, f flags) error {
 	if err != nil {
 		return fmt.Errorf("measure the cluster: %w", err)
 	}
-	return f.publish(section{"cluster", "Results", "make bench-cluster"}, report, report.Markdown(), !f.quick && f.only == "" && f.clients == 0)
+	isWhole := !f.quick && f.only == "" && f.clients == 0
+	return f.publish(section{"cluster", "Results", "make bench-cluster"}, report, report.Markdown(), isWhole)
 }
 
 // measureRegional measures three countries of real processes.

@@ -118,7 +118,10 @@ func BenchmarkScanAll(b *testing.B) {
 				var rooms Rooms
 				all := make([]Wanted, n)
 				for i := range all {
-					all[i] = Wanted{Weights: &g.weights, Thr: g.thr[1], Over: 1 << 25, IDs: make([]uint32, rows+2*Lanes), Sums: make([]int32, rows+2*Lanes)}
+					all[i] = Wanted{
+						Weights: &g.weights, Thr: g.thr[1], Over: 1 << 25,
+						IDs: make([]uint32, rows+2*Lanes), Sums: make([]int32, rows+2*Lanes),
+					}
 				}
 				for b.Loop() {
 					Best().ScanAll(g.first, rows, 0, all, g.rows, &rooms)

@@ -197,7 +197,8 @@ func checkIntervals(t *testing.T, m Metrics) {
 // Drawn once each, the persons give the figures themselves.
 func TestBootstrapWithoutDrawing(t *testing.T) {
 	set := drawnSet()
-	tables, _, err := calibrate.DisjointPool(calibrate.Input{Model: "test", Groups: set.Templates(), Excluded: calibrate.Pairs{}}, calibrate.Options{}, disjointFolds)
+	input := calibrate.Input{Model: "test", Groups: set.Templates(), Excluded: calibrate.Pairs{}}
+	tables, _, err := calibrate.DisjointPool(input, calibrate.Options{}, disjointFolds)
 	if err != nil {
 		t.Fatal(err)
 	}

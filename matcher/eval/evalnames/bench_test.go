@@ -126,7 +126,10 @@ func TestTwoTypos(t *testing.T) {
 
 func TestRunLarge(t *testing.T) {
 	counts := []eval.Counted{
-		{Name: "Awa", Count: 3}, {Name: "Issa", Count: 1}, {Name: "Ndiaye", Surname: true, Count: 2}, {Name: "Diop", Surname: true, Count: 1},
+		{Name: "Awa", Count: 3},
+		{Name: "Issa", Count: 1},
+		{Name: "Ndiaye", Surname: true, Count: 2},
+		{Name: "Diop", Surname: true, Count: 1},
 	}
 	r, err := RunLarge(t.Context(), LargeOptions{Counts: counts, Seed: 1, Names: 3000, Queries: 80})
 	if err != nil {
