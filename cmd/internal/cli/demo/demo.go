@@ -14,7 +14,7 @@ import (
 	"vigie/api/client"
 	"vigie/cluster/clustertest"
 	"vigie/cmd/internal/cli"
-	"vigie/matcher/eval"
+	"vigie/internal/wait"
 )
 
 // demoFlags are the flags of vigie demo.
@@ -182,8 +182,16 @@ const patience = 2 * time.Minute
 func await(ctx context.Context, what string, check func() (bool, error)) error {
 	ctx, cancel := context.WithTimeout(ctx, patience)
 	defer cancel()
-	if err := eval.Poll(ctx, 100*time.Millisecond, check); err != nil {
-		return fmt.Errorf("wait for %s: %w", what, err)
+	for {
+		done, err := check()
+		if err != nil {
+			return fmt.Errorf("wait for %s: %w", what, err)
+		}
+		if done {
+			return nil
+		}
+		if err := wait.Sleep(ctx, 100*time.Millisecond); err != nil {
+			return fmt.Errorf("wait for %s: %w", what, err)
+		}
 	}
-	return nil
 }
