@@ -108,7 +108,7 @@ func (h *handlers) connectStops(records *access.Records, receipts *access.Receip
 
 func (h *handlers) connectList(records *access.Records, receipts *access.Receipts, photos *request.Photos) {
 	env, filter := records.Env, records.Access
-	warrants, senders := &list.Warrants{Env: env, Access: filter}, &list.Senders{Env: env, Access: filter}
+	warrants, senders := &list.Warrants{Env: env, Access: filter}, &list.Senders{Env: env}
 	h.Reader = &list.Reader{Env: env, Access: filter, Records: records, Receipts: receipts, Warrants: warrants}
 	h.Editor = &list.Editor{
 		Env: env, Access: filter, Records: records, Photos: photos, Warrants: warrants,

@@ -1,13 +1,14 @@
 package api
 
 import (
+	"cmp"
 	"crypto/tls"
 	"runtime"
 	"time"
 
-	"vigie/node"
-
 	"github.com/prometheus/client_golang/prometheus"
+
+	"vigie/node"
 )
 
 // Options tune what the node's configuration does not. The zero value is usable: every field that is zero takes the default named at it.
@@ -57,32 +58,25 @@ type Options struct {
 	MaxHeaderBytes int
 }
 
-func def[T comparable](v *T, d T) {
-	var zero T
-	if *v == zero {
-		*v = d
-	}
-}
-
 func (o Options) withDefaults(n *node.Node) Options {
-	def(&o.Registry, n.Metrics)
+	o.Registry = cmp.Or(o.Registry, n.Metrics)
 	if o.FacesSpent == nil {
 		o.FacesSpent = n.Detector.FacesSpent
 	}
 	if o.Spent == nil {
 		o.Spent = n.Detector.Spent
 	}
-	def(&o.PasswordSlots, 2)
-	def(&o.MaxMatches, 16*runtime.GOMAXPROCS(0))
-	def(&o.MatchPatience, 2*time.Second)
-	def(&o.MaxUploadBytes, 64<<20)
-	def(&o.ReadPatience, 5*time.Second)
-	def(&o.WritePatience, 15*time.Second)
-	def(&o.StreamLife, time.Minute)
-	def(&o.HeaderTimeout, 5*time.Second)
-	def(&o.BodyTimeout, 60*time.Second)
-	def(&o.AnswerTimeout, 120*time.Second)
-	def(&o.IdleTimeout, 120*time.Second)
-	def(&o.MaxHeaderBytes, 16<<10)
+	o.PasswordSlots = cmp.Or(o.PasswordSlots, 2)
+	o.MaxMatches = cmp.Or(o.MaxMatches, 16*runtime.GOMAXPROCS(0))
+	o.MatchPatience = cmp.Or(o.MatchPatience, 2*time.Second)
+	o.MaxUploadBytes = cmp.Or(o.MaxUploadBytes, 64<<20)
+	o.ReadPatience = cmp.Or(o.ReadPatience, 5*time.Second)
+	o.WritePatience = cmp.Or(o.WritePatience, 15*time.Second)
+	o.StreamLife = cmp.Or(o.StreamLife, time.Minute)
+	o.HeaderTimeout = cmp.Or(o.HeaderTimeout, 5*time.Second)
+	o.BodyTimeout = cmp.Or(o.BodyTimeout, 60*time.Second)
+	o.AnswerTimeout = cmp.Or(o.AnswerTimeout, 120*time.Second)
+	o.IdleTimeout = cmp.Or(o.IdleTimeout, 120*time.Second)
+	o.MaxHeaderBytes = cmp.Or(o.MaxHeaderBytes, 16<<10)
 	return o
 }

@@ -68,10 +68,7 @@ func TestMain(m *testing.M) {
 func drawRoleKeys() error {
 	newCluster.tokens = map[watchlist.Role]string{}
 	for i, role := range account.Roles() {
-		token, err := account.NewAPIKeyToken(watchlist.KeyID(fmt.Sprintf("%016x", i+1)))
-		if err != nil {
-			return err
-		}
+		token := account.NewAPIKeyToken(watchlist.KeyID(fmt.Sprintf("%016x", i+1)))
 		newCluster.tokens[role] = token.String()
 		newCluster.keys = append(newCluster.keys, watchlist.APIKey{ID: token.ID, SecretHash: token.Hash(), Role: role, Label: string(role)})
 	}

@@ -181,10 +181,7 @@ func TestCredentialsThatDontHold(t *testing.T) {
 	r := newRig(t)
 	id := r.person("awa", officer)
 	s := decode[client.Session](t, r.want(201, login("awa", goodPassword)))
-	k, err := accounts.NewAPIKeyToken("00000000000000aa")
-	if err != nil {
-		t.Fatal(err)
-	}
+	k := accounts.NewAPIKeyToken("00000000000000aa")
 	put := func(change func(*watchlist.APIKey)) {
 		rec := watchlist.APIKey{ID: k.ID, SecretHash: k.Hash(), Role: officer}
 		change(&rec)
@@ -349,10 +346,7 @@ func TestForgedSessionsAreLimitedBeforeTheWait(t *testing.T) {
 	waits := 0
 	r.s.node.Sessions.Authenticator.Wait = func(context.Context, uint64) error { waits++; return context.DeadlineExceeded }
 	forged := func(ahead uint64) ask {
-		tok, err := accounts.NewSessionToken()
-		if err != nil {
-			t.Fatal(err)
-		}
+		tok := accounts.NewSessionToken()
 		tok.Index = r.stamp().AppliedIndex + ahead
 		return ask{method: "GET", path: "/v1/me", token: tok.String()}
 	}

@@ -129,7 +129,7 @@ func (r *rig) editKey(id watchlist.KeyID, change func(*watchlist.APIKey)) {
 // account makes an account whose id is its login, and returns the token of a session.
 func (r *rig) account(id string, role watchlist.Role) string {
 	r.Helper()
-	token, user, now := mustRead(account.NewSessionToken()), watchlist.UserID(id), r.now().UnixMilli()
+	token, user, now := account.NewSessionToken(), watchlist.UserID(id), r.now().UnixMilli()
 	r.plant(func(tx *registry.Tx) error {
 		return errors.Join(
 			tx.PutUser(watchlist.User{ID: user, Login: id, Role: role, PasswordHash: "x"}),
@@ -141,7 +141,7 @@ func (r *rig) account(id string, role watchlist.Role) string {
 // of makes a key for another service.
 func (r *rig) of(service string, role watchlist.Role) string {
 	r.Helper()
-	token := mustRead(account.NewAPIKeyToken(watchlist.KeyID(fmt.Sprintf("%.8x", sha256.Sum256([]byte(service+string(role)))))))
+	token := account.NewAPIKeyToken(watchlist.KeyID(fmt.Sprintf("%.8x", sha256.Sum256([]byte(service+string(role))))))
 	key := watchlist.APIKey{ID: token.ID, SecretHash: token.Hash(), Role: role, Label: service, Authority: service}
 	plantEach(r, registry.APIKeys.Put, key)
 	return token.String()

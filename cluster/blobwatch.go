@@ -82,11 +82,7 @@ func (b *blobWatch) Outlined() bool { return true }
 // Decided implements fsm.Calibrated: a node keeps every calibration that was ever
 // in force.
 func (b *blobWatch) Decided(history []watchlist.CalibrationDecision) {
-	ids := make([]watchlist.BlobID, len(history))
-	for i, d := range history {
-		ids[i] = d.File
-	}
-	b.want(ids)
+	b.want(watchlist.Map(history, func(d watchlist.CalibrationDecision) watchlist.BlobID { return d.File }))
 }
 
 // Applied implements fsm.Index.

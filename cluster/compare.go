@@ -33,10 +33,7 @@ func (n *Node) stamp(last int64) (int64, error) {
 // as a leader with a wrong state gives way to a voter with a right one.
 func (n *Node) compareStates(ctx context.Context) {
 	voters := n.Replica.Voters()
-	var peers []watchlist.NodeID
-	for _, m := range n.Directory.Others() {
-		peers = append(peers, m.ID)
-	}
+	peers := watchlist.Map(n.Directory.Others(), func(m watchlist.Member) watchlist.NodeID { return m.ID })
 	before := n.states.now()
 	v := n.states.judge(n.Identity.Node, voters, peers, n.Replica.Registry.ID(), func(c claim) (string, bool) {
 		if c.check {

@@ -160,10 +160,7 @@ func (d *divergence) news(text string) bool {
 
 // text says what is known and what to do, "" when all agree.
 func (v verdict) text() string {
-	list := make([]string, len(v.others))
-	for i, id := range v.others {
-		list[i] = string(id)
-	}
+	list := watchlist.Map(v.others, func(id watchlist.NodeID) string { return string(id) })
 	others := strings.Join(list, ", ")
 	switch {
 	case v.self && v.index == 0:

@@ -93,12 +93,7 @@ func (c *collector) countUnsentReports() (n int) {
 	if err != nil {
 		return -1
 	}
-	for _, r := range reports {
-		if !r.IsWithheld {
-			n++
-		}
-	}
-	return n
+	return watchlist.Count(reports, func(r watchlist.UnsentReport) bool { return !r.IsWithheld })
 }
 
 // sample sends every metric but the histograms, each with its name and what it says.

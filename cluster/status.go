@@ -418,3 +418,12 @@ func (n *Node) housekeeping(ctx context.Context) {
 
 // processStart is where uptime counts from when there is no boot clock.
 var processStart = time.Now()
+
+// MapNames returns the members' names by their ids.
+func (s Status) MapNames() map[watchlist.NodeID]string {
+	names := map[watchlist.NodeID]string{}
+	for _, m := range s.Members {
+		names[m.ID] = m.Name
+	}
+	return names
+}

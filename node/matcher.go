@@ -96,9 +96,5 @@ func loadPopulation(c *config.Config, log *slog.Logger) matcher.Population {
 }
 
 func newQueryID() watchlist.QueryID {
-	id, err := uuid.NewV7()
-	if err != nil {
-		id = uuid.New()
-	}
-	return watchlist.QueryID(id.String())
+	return watchlist.QueryID(uuid.Must(uuid.NewV7()).String())
 }

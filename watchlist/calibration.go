@@ -70,13 +70,7 @@ func (d *CalibrationDecision) Validate() ValidationError {
 // model: a calibration of both encoders takes the place of another one of both, and of
 // no other.
 func DecisionsFor(history []CalibrationDecision, model string) []CalibrationDecision {
-	var out []CalibrationDecision
-	for _, d := range history {
-		if decisionLine(d.Model) == decisionLine(model) {
-			out = append(out, d)
-		}
-	}
-	return out
+	return Filter(history, func(d CalibrationDecision) bool { return decisionLine(d.Model) == decisionLine(model) })
 }
 
 func decisionLine(model string) string {

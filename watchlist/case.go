@@ -1,6 +1,7 @@
 package watchlist
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -186,9 +187,7 @@ func (c *Case) Take(s CaseStep) bool {
 	}
 	switch s.Act {
 	case CaseNotified, CaseHarmless, CaseAnswered:
-		if c.MetAt == 0 {
-			c.MetAt = s.At
-		}
+		c.MetAt = cmp.Or(c.MetAt, s.At)
 	case CaseExtended:
 		if c.MetAt > 0 || s.Due <= c.Due {
 			return false

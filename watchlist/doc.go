@@ -17,4 +17,6 @@
 // Whoever meets damage makes a Loss and reports it to the node, which opens an incident and shows the loss in its status.
 //
 // The code in period.go reads the durations of settings, and warns of a retention period that was probably mistyped.
+//
+// The code in slices.go maps, filters and searches lists for this package and those above it.
 package watchlist

@@ -1,5 +1,7 @@
 package watchlist
 
+import "cmp"
+
 // Category says why a person is wanted. Migrants, victims and witnesses have no
 // category and cannot be enrolled (domain requirement L16).
 type Category string
@@ -236,8 +238,5 @@ const FlagLowQualityReference = "low_quality_reference"
 
 // PersonID returns the id that all linked warrants of the entry's person share.
 func (e *Entry) PersonID() EntryID {
-	if e.Person != "" {
-		return e.Person
-	}
-	return e.ID
+	return cmp.Or(e.Person, e.ID)
 }

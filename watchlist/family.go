@@ -2,6 +2,7 @@ package watchlist
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 	"unicode/utf8"
 
@@ -160,11 +161,8 @@ func (c *FamilyChange) checkSpellings(k *checker) {
 	for i, s := range c.Spellings {
 		ptr := fmt.Sprintf("/spellings/%d", i)
 		k.spelling(ptr, s)
-		for _, earlier := range c.Spellings[:i] {
-			if earlier == s {
-				k.add(ptr, "duplicate", "the spelling is given twice")
-				break
-			}
+		if slices.Contains(c.Spellings[:i], s) {
+			k.add(ptr, "duplicate", "the spelling is given twice")
 		}
 	}
 }

@@ -44,8 +44,5 @@ func (m Measure) Valid() bool {
 
 // LastMeasure returns the measure that was recorded last, or "".
 func (a *Adjudication) LastMeasure() Measure {
-	if len(a.FollowUps) == 0 {
-		return ""
-	}
-	return a.FollowUps[len(a.FollowUps)-1].Measure
+	return Last(a.FollowUps).Measure
 }

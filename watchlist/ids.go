@@ -106,9 +106,5 @@ type ValidationError []FieldError
 
 // Error implements error.
 func (v ValidationError) Error() string {
-	parts := make([]string, len(v))
-	for i, f := range v {
-		parts[i] = f.Error()
-	}
-	return strings.Join(parts, "; ")
+	return strings.Join(Map(v, FieldError.Error), "; ")
 }

@@ -37,10 +37,7 @@ func (m Mark) IsOfMachine() bool { return m.Kind == MarkStolenMachine || m.Kind 
 
 // FindMark returns the record's first mark of a kind, or the zero value.
 func (a *Adjudication) FindMark(kind MarkKind) Mark {
-	if i := slices.IndexFunc(a.Marks, func(m Mark) bool { return m.Kind == kind }); i >= 0 {
-		return a.Marks[i]
-	}
-	return Mark{}
+	return FindOrZero(a.Marks, func(m Mark) bool { return m.Kind == kind })
 }
 
 // BeforeMarkOf returns the record with the time of its last change before a theft was marked on it, since the mark is a change too.

@@ -58,12 +58,7 @@ type PartnerDecision struct {
 }
 
 // Last returns the last step, or the zero value.
-func (d *PartnerDecision) Last() DecisionStep {
-	if len(d.Steps) == 0 {
-		return DecisionStep{}
-	}
-	return d.Steps[len(d.Steps)-1]
-}
+func (d *PartnerDecision) Last() DecisionStep { return Last(d.Steps) }
 
 // IsRefusal reports whether the item stands refused.
 func (d *PartnerDecision) IsRefusal() bool {

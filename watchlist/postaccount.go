@@ -1,9 +1,6 @@
 package watchlist
 
-import (
-	"slices"
-	"strings"
-)
+import "strings"
 
 // PostAccount is an account of an edge post, with what the post's home has decided about it.
 type PostAccount struct {
@@ -80,10 +77,7 @@ func (p *EdgePost) HasNotHeard(a PostAccount) bool {
 
 // FindPostAccount returns the account with an id, or the zero value.
 func FindPostAccount(accounts []PostAccount, id string) PostAccount {
-	if i := slices.IndexFunc(accounts, func(a PostAccount) bool { return a.ID == id }); i >= 0 {
-		return accounts[i]
-	}
-	return PostAccount{}
+	return FindOrZero(accounts, func(a PostAccount) bool { return a.ID == id })
 }
 
 // SplitAccount takes apart the name "POST/ID" under which a home knows an edge post's account. For other accounts, post is "".

@@ -115,12 +115,7 @@ func (q *FaceQuality) IsHardToRecognise() bool {
 
 // Component gives a component by name; ok tells whether it was measured.
 func (q *FaceQuality) Component(name string) (c QualityComponent, ok bool) {
-	for _, c := range q.Components {
-		if c.Name == name {
-			return c, true
-		}
-	}
-	return QualityComponent{}, false
+	return Find(q.Components, func(c QualityComponent) bool { return c.Name == name })
 }
 
 // The codes of FaceQuality.Flags, beside FlagLowQualityReference.

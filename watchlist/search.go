@@ -88,8 +88,6 @@ type NameQuery struct {
 	Names []Name
 	// K is the most entries to return.
 	K int
-	// Explain asks for token pairings.
-	Explain bool
 }
 
 // NameMatch is one entry that the name index returned: its best name. Answers hold the

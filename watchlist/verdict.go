@@ -83,12 +83,7 @@ func (a *Adjudication) isByOnePerson(first, second string) bool {
 
 // Confirmations returns the confirmations that count: those since the record was last opened, unless late or void.
 func (a *Adjudication) Confirmations() (out []VerdictStep) {
-	for _, s := range a.Steps[a.Round:] {
-		if s.Verdict == VerdictConfirmed && !s.Late && !s.Void {
-			out = append(out, s)
-		}
-	}
-	return out
+	return Filter(a.Steps[a.Round:], func(s VerdictStep) bool { return s.Verdict == VerdictConfirmed && !s.Late && !s.Void })
 }
 
 // confirmed reports whether the confirmations make a hit: one is enough unless the

@@ -118,11 +118,7 @@ func (e *Error) Error() string {
 		b.WriteString(": " + e.Detail)
 	}
 	for _, f := range e.Errors {
-		where := f.Pointer
-		if where == "" {
-			where = f.Parameter
-		}
-		fmt.Fprintf(&b, "; %s: %s", where, f.Code)
+		fmt.Fprintf(&b, "; %s: %s", cmp.Or(f.Pointer, f.Parameter), f.Code)
 	}
 	return b.String()
 }
@@ -275,12 +271,10 @@ func (d *doer) Do(r *http.Request) (*http.Response, error) {
 			_, _ = io.Copy(io.Discard, io.LimitReader(res.Body, 1<<20))
 			_ = res.Body.Close()
 		}
-		t := time.NewTimer(min(wait, d.cfg.MaxWait))
 		select {
 		case <-r.Context().Done():
-			t.Stop()
 			return nil, r.Context().Err()
-		case <-t.C:
+		case <-time.After(min(wait, d.cfg.MaxWait)):
 		}
 		if r.GetBody != nil {
 			body, err := r.GetBody()
@@ -330,10 +324,9 @@ func repeatable(r *http.Request) bool {
 	case http.MethodGet, http.MethodHead:
 		return true
 	case http.MethodPost:
-		for _, p := range []string{"/v1/match", "/v1/audit/replays", "/v1/entries/search"} {
-			if strings.HasSuffix(r.URL.Path, p) {
-				return true
-			}
+		isPath := func(p string) bool { return strings.HasSuffix(r.URL.Path, p) }
+		if slices.ContainsFunc([]string{"/v1/match", "/v1/audit/replays", "/v1/entries/search"}, isPath) {
+			return true
 		}
 	}
 	return r.Header.Get("Idempotency-Key") != ""

@@ -80,11 +80,8 @@ func toCalibrationFacts(c *client.Calibration) dossier.Calibration {
 		})
 	}
 	out.Groups = dossier.PoolFolds(byFold)
-	for _, d := range c.History {
-		if d.Version == c.Version {
-			out.Decision = &watchlist.CalibrationDecision{Version: d.Version, By: d.By, At: d.At.UnixMilli(), Reason: d.Reason}
-			break
-		}
+	if d, found := watchlist.Find(c.History, func(d client.CalibrationDecision) bool { return d.Version == c.Version }); found {
+		out.Decision = &watchlist.CalibrationDecision{Version: d.Version, By: d.By, At: d.At.UnixMilli(), Reason: d.Reason}
 	}
 	return out
 }
@@ -117,20 +114,14 @@ func addPartnerFacts(in *client.Inventory, out *dossier.Privacy) {
 	policy := in.Policy
 	out.Policy = dossier.Policy{Revision: policy.Revision, By: cmp.Or(in.PolicyDecider, policy.DecidedBy), At: policy.DecidedAt}
 	for _, g := range policy.Grants {
-		what := make([]string, 0, 5)
-		for _, k := range g.Categories {
-			what = append(what, dossier.Word(k))
-		}
+		what := watchlist.Map(g.Categories, func(k client.Category) string { return dossier.Word(k) })
 		if len(what) == 0 {
 			what = append(what, "toutes les catégories")
 		}
 		if g.Reports {
 			what = append(what, "documents signalés")
 		}
-		groups := make([]string, len(g.Groups))
-		for i, x := range g.Groups {
-			groups[i] = dossier.Word(x)
-		}
+		groups := watchlist.Map(g.Groups, func(x client.FieldGroup) string { return dossier.Word(x) })
 		out.Policy.Grants = append(out.Policy.Grants,
 			dossier.Grant{To: g.Partner, What: strings.Join(what, ", "), Groups: strings.Join(groups, ", ")})
 	}

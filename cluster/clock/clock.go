@@ -9,6 +9,7 @@ import (
 
 	"vigie/cluster/member/transport"
 	"vigie/internal/wait"
+	"vigie/watchlist"
 )
 
 // clockFault is an transport.ErrClock with what is wrong and what to do.
@@ -63,12 +64,7 @@ func (g *clockGuard) judge(last int64) (time.Duration, error) {
 // whether another one than this node's is known. Of two in the middle it takes
 // the earlier: time that stands still does less harm than time that ran ahead.
 func clockMedian(own, last int64, others []int64) (int64, bool) {
-	var all []int64
-	for _, c := range others {
-		if !Contradicts(c, last) {
-			all = append(all, c)
-		}
-	}
+	all := watchlist.Filter(others, func(c int64) bool { return !Contradicts(c, last) })
 	if len(all) == 0 {
 		return 0, false
 	}

@@ -77,11 +77,7 @@ func Start(ctx context.Context, opt Options) (*Cluster, error) {
 	if c.spawn = (&spawner{on: opt.On, close: func() {}}); opt.On == nil {
 		c.spawn = newSpawner()
 	}
-	for _, kv := range opt.Env {
-		if !strings.HasPrefix(kv, "VIGIE_") {
-			c.env = append(c.env, kv)
-		}
-	}
+	c.env = watchlist.Filter(opt.Env, func(kv string) bool { return !strings.HasPrefix(kv, "VIGIE_") })
 	c.env = append(c.env, "VIGIE_CONTEXT="+filepath.Join(opt.Dir, contextName))
 	for range opt.Nodes {
 		n, err := c.place()

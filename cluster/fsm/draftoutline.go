@@ -11,9 +11,7 @@ import (
 func readOutline(v *registry.View) (registry.Outline, error) {
 	var o registry.Outline
 	policies, errPolicies := registry.SharingDecisions.List(v)
-	if n := len(policies); n > 0 {
-		o.Policy = policies[n-1].Policy
-	}
+	o.Policy = watchlist.Last(policies).Policy
 	rules, errRules := registry.RuleChanges.List(v)
 	o.Rules = watchlist.RulesInForce(rules)
 	webhooks, errWebhooks := registry.Webhooks.List(v)

@@ -8,6 +8,7 @@ import (
 	"slices"
 
 	"vigie/cluster/registry"
+	"vigie/watchlist"
 	"vigie/watchlist/command"
 	"vigie/watchlist/feed"
 )
@@ -42,11 +43,7 @@ func (p publishing) eachLog() iter.Seq[*outFeed] {
 }
 
 func (p publishing) listRecords() []registry.Feed {
-	records := make([]registry.Feed, len(p.feeds))
-	for i, f := range p.feeds {
-		records[i] = f.Feed
-	}
-	return records
+	return watchlist.Map(p.feeds, func(f *outFeed) registry.Feed { return f.Feed })
 }
 
 // followLog makes f stand where another feed of its log stands.

@@ -79,12 +79,7 @@ func keepSigners(all []watchlist.FeedSigner, b watchlist.Border) ([]watchlist.Fe
 	certified := func(s watchlist.FeedSigner) bool {
 		return slices.ContainsFunc(cert.Keys, func(k feed.FeedKey) bool { return k.Key == s.Verifier })
 	}
-	waiting := 0
-	for _, s := range all {
-		if !certified(s) {
-			waiting++
-		}
-	}
+	waiting := watchlist.Count(all, func(s watchlist.FeedSigner) bool { return !certified(s) })
 	return slices.DeleteFunc(all, func(s watchlist.FeedSigner) bool {
 		if certified(s) || waiting <= maxSigners {
 			return false
@@ -118,12 +113,9 @@ func (s *step) borderCertify(c *command.BorderCertify) (command.Result, error) {
 	if !received.Vouches(cert.Keys, received.DigestKeys(announcement)) {
 		return invalid("/certificate", "not_allowed", "it certifies keys that were replaced: sign a new 'vigie country request FILE'")
 	}
-	var signers []watchlist.FeedSigner
-	for _, k := range b.Signers {
-		if slices.ContainsFunc(cert.Keys, func(x feed.FeedKey) bool { return x.Key == k.Verifier }) {
-			signers = append(signers, k)
-		}
-	}
+	signers := watchlist.Filter(b.Signers, func(k watchlist.FeedSigner) bool {
+		return slices.ContainsFunc(cert.Keys, func(x feed.FeedKey) bool { return x.Key == k.Verifier })
+	})
 	if len(signers) == 0 {
 		return invalid("/certificate", "not_allowed", "it certifies none of the keys of this cluster")
 	}

@@ -16,12 +16,7 @@ func (s *step) hasRoutes() bool { return s.reader >= command.RoutesLevel }
 
 // findPartnerFeed returns the feed to a present or former partner, or nil.
 func (s *step) findPartnerFeed(c watchlist.Country) *outFeed {
-	for _, f := range s.feeds {
-		if f.Country == c && f.ID.Post() == "" && !f.Ended {
-			return f
-		}
-	}
-	return nil
+	return watchlist.FindOrZero(s.feeds, func(f *outFeed) bool { return f.Country == c && f.ID.Post() == "" && !f.Ended })
 }
 
 // followCard acts on a card whose fingerprint an administrator has compared. old is the card that it replaces, if any.

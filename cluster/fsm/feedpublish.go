@@ -2,7 +2,6 @@ package fsm
 
 import (
 	"fmt"
-	"slices"
 	"strings"
 
 	"vigie/cluster/registry"
@@ -334,8 +333,5 @@ func (s *step) recordOf(key string) (r record, found bool, err error) {
 
 // findFeed returns the feed of that id, or nil if there is none or it has ended.
 func (p publishing) findFeed(id string) *outFeed {
-	if i := slices.IndexFunc(p.feeds, func(f *outFeed) bool { return string(f.ID) == id && !f.Ended }); i >= 0 {
-		return p.feeds[i]
-	}
-	return nil
+	return watchlist.FindOrZero(p.feeds, func(f *outFeed) bool { return string(f.ID) == id && !f.Ended })
 }

@@ -226,9 +226,7 @@ func (s *step) takeUnscreened(p *watchlist.PartnerState) (ids []string, _ error)
 	if err != nil {
 		return nil, err
 	}
-	for _, d := range kept.Duplicates {
-		ids = append(ids, d.ID)
-	}
+	ids = watchlist.Map(kept.Duplicates, func(d registry.ReceivedDuplicate) string { return d.ID })
 	for ; p.BucketsLeft > 0 && len(ids) < len(kept.Duplicates)+maxScreened; p.BucketsLeft-- {
 		records, err := s.tx.ReceivedBucket(p.Country, p.BucketsLeft-1)
 		if err != nil {

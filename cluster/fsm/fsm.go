@@ -16,6 +16,7 @@ import (
 
 	"vigie/cluster/planted"
 	"vigie/cluster/registry"
+	"vigie/cluster/store/seal"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 	"vigie/watchlist/sharing"
@@ -36,13 +37,6 @@ var ErrDiverged = errors.New("the raft log and the registry hold different histo
 // ErrOlder: a snapshot lies before what is applied. Going back would undo writes
 // that were acknowledged.
 var ErrOlder = errors.New("the snapshot is older than the present state")
-
-// Sealer encrypts the commands in the log and the snapshots, under the cluster
-// key. It is safe for concurrent use.
-type Sealer interface {
-	Seal(plain, ad []byte) ([]byte, error)
-	Open(sealed, ad []byte) ([]byte, error)
-}
 
 // Index is a derived index that follows the registry. Its calls come one after the
 // other, in the order of raft indexes, each after the registry made the change durable.
@@ -82,7 +76,7 @@ type Restored interface{ Restored() error }
 // and Restore are for raft's one goroutine; the rest is safe for concurrent use.
 type FSM struct {
 	reg     *registry.Store
-	sealer  Sealer
+	sealer  seal.Sealer // has the cluster key, for the commands in the log and the snapshots
 	indexes []Index
 	// holders is the first of them.
 	holders *holders
@@ -125,7 +119,7 @@ var _ raft.BatchingFSM = (*FSM)(nil)
 // New makes the state machine and brings every index to the registry's state: a
 // Keeper by what it kept, if that fits, all others by Rebuild. It returns when
 // they are ready to answer.
-func New(reg *registry.Store, sealer Sealer, indexes []Index, log *slog.Logger) (*FSM, error) {
+func New(reg *registry.Store, sealer seal.Sealer, indexes []Index, log *slog.Logger) (*FSM, error) {
 	f := &FSM{reg: reg, sealer: sealer, holders: newHolders(maphash.MakeSeed(), ""), log: log, closed: make(chan struct{})}
 	f.indexes = append([]Index{f.holders}, indexes...)
 	f.history.reset()

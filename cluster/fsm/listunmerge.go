@@ -65,12 +65,7 @@ func (s *step) unmergeEntry(ended *watchlist.Entry, c command.EntryMerge) (comma
 // findVersionBefore returns what a revision of an entry has replaced, or nil if the history lacks it.
 func (s *step) findVersionBefore(id watchlist.EntryID, revision uint64) (*watchlist.Entry, error) {
 	history, err := s.tx.EntryChanges(id)
-	for _, c := range history {
-		if c.Revision == revision {
-			return c.Before, err
-		}
-	}
-	return nil, err
+	return watchlist.FindOrZero(history, func(c watchlist.EntryChange) bool { return c.Revision == revision }).Before, err
 }
 
 // subtractDuplicate returns an entry without a duplicate, and its parts, of which the duplicate gets its own back.

@@ -50,10 +50,7 @@ func (p *progress) watch() (position, <-chan struct{}) {
 // cover.
 func (f *FSM) Applied() uint64 { return f.progress.get().index }
 
-// StateHash is the state hash at Applied, in hexadecimal.
-func (f *FSM) StateHash() string { return f.progress.get().hash }
-
-// Stamp gives Applied and the StateHash that belongs to it.
+// Stamp gives Applied and the state hash that belongs to it, in hexadecimal.
 func (f *FSM) Stamp() (index uint64, stateHash string) {
 	p := f.progress.get()
 	return p.index, p.hash

@@ -101,10 +101,7 @@ func (s *step) moveReportedHolds(e, old *watchlist.Entry) error {
 	if err != nil {
 		return err
 	}
-	var ids []watchlist.AdjudicationID
-	for _, h := range holds {
-		ids = append(ids, h.Record)
-	}
+	ids := watchlist.Map(holds, func(h watchlist.Hold) watchlist.AdjudicationID { return h.Record })
 	return s.renewReportedHolds(ids)
 }
 
@@ -114,10 +111,7 @@ func (s *step) addEarlierHolds() error {
 	if err != nil {
 		return err
 	}
-	var ids []watchlist.AdjudicationID
-	for _, x := range arrests {
-		ids = append(ids, x.Record)
-	}
+	ids := watchlist.Map(arrests, func(x watchlist.Arrest) watchlist.AdjudicationID { return x.Record })
 	return s.renewReportedHolds(ids)
 }
 

@@ -1,6 +1,7 @@
 package fsm
 
 import (
+	"cmp"
 	"math"
 	"slices"
 
@@ -135,9 +136,7 @@ func (s *step) markTheft(incident watchlist.CaseID) error {
 		return lifecycle.IsAtPost(a) || a.Status == watchlist.VerdictConfirmed || a.HadCustody() || lifecycle.IsSighting(a)
 	}
 	since := s.now
-	if t.Since != 0 {
-		since = t.Since
-	}
+	since = cmp.Or(t.Since, since)
 	return s.changeMarks(since, isConcerned, isNews, func(stop lifecycle.Stop) {
 		mark := watchlist.Mark{Kind: watchlist.MarkLostMachine, Subject: string(incident), Machine: t.Machine, At: t.Since}
 		for _, l := range stop {

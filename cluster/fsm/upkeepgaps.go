@@ -96,11 +96,7 @@ func (s *step) findGapOf(e *watchlist.Encounter) (watchlist.HistoryGap, error) {
 
 // findPostFeed returns the feed of the edge post of a name, or nil.
 func (s *step) findPostFeed(post string) *outFeed {
-	at := slices.IndexFunc(s.feeds, func(f *outFeed) bool { return post != "" && f.ID.Post() == post && !f.Ended })
-	if at < 0 {
-		return nil
-	}
-	return s.feeds[at]
+	return watchlist.FindOrZero(s.feeds, func(f *outFeed) bool { return post != "" && f.ID.Post() == post && !f.Ended })
 }
 
 // takeCopies takes an edge post's copies of its records.

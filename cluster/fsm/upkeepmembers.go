@@ -192,10 +192,8 @@ func (s *step) keySwitch(c *command.KeySwitch) (command.Result, error) {
 	if err != nil {
 		return command.Result{}, err
 	}
-	for _, m := range members {
-		if !slices.Contains(c.Holders, m.ID) {
-			return refused(command.Conflict)
-		}
+	if slices.ContainsFunc(members, func(m watchlist.Member) bool { return !slices.Contains(c.Holders, m.ID) }) {
+		return refused(command.Conflict)
 	}
 	if len(setup.NextCert) > 0 {
 		return refused(command.Conflict) // its key would stay under the old one

@@ -88,11 +88,7 @@ func (s *Service) admit(ctx context.Context, req JoinRequest) (JoinReply, error)
 	if err != nil {
 		return JoinReply{}, err
 	}
-	draw, err := uuid.NewRandom()
-	if err != nil {
-		return JoinReply{}, fmt.Errorf("drawing a node id: %w", err)
-	}
-	node := watchlist.NodeID(draw.String())
+	node := watchlist.NodeID(uuid.NewString())
 	cert, err := authority.IssueNode(req.Request, s.ID.Cluster, node, s.LatestTime())
 	if err != nil {
 		return JoinReply{}, err

@@ -110,8 +110,8 @@ func IsRefusal(err error) bool {
 	if _, ok := errors.AsType[*transport.CallError](err); !ok {
 		return errors.Is(err, transport.ErrNotMember)
 	}
-	var op *net.OpError
-	return errors.As(err, &op) && op.Op == "remote error" // it broke the handshake off
+	op, ok := errors.AsType[*net.OpError](err)
+	return ok && op.Op == "remote error" // it broke the handshake off
 }
 
 // ended reports whether an error of a call is that the peer's certificate has ended by this node's

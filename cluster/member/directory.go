@@ -261,11 +261,5 @@ func (d *Directory) Others() []watchlist.Member {
 	if err != nil {
 		return nil
 	}
-	var out []watchlist.Member
-	for _, m := range r.Members {
-		if m.ID != d.self {
-			out = append(out, m)
-		}
-	}
-	return out
+	return watchlist.Filter(r.Members, func(m watchlist.Member) bool { return m.ID != d.self })
 }

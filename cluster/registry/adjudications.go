@@ -7,6 +7,7 @@ import (
 	"math"
 	"slices"
 
+	"vigie/internal/wait"
 	"vigie/watchlist"
 	"vigie/watchlist/stop/lifecycle"
 )
@@ -167,9 +168,7 @@ func (s *Store) SentOn(node watchlist.NodeID) (uint64, error) {
 // SentOn gives the last event of a node's audit log that the cluster has looked at.
 func (v *View) SentOn(node watchlist.NodeID) (uint64, error) {
 	n, err := getAs[sentOn](v, bucketSentOn, []byte(node))
-	if errors.Is(err, watchlist.ErrNotFound) {
-		err = nil
-	}
+	err = wait.Ignore(err, watchlist.ErrNotFound)
 	return n.Seq, err
 }
 

@@ -52,7 +52,7 @@ func (v *View) Alert(a *watchlist.Adjudication, now int64) (lifecycle.Alert, err
 		e, err := v.Entry(id)
 		if err == nil {
 			alert = lifecycle.AlertOf(e, now)
-			alert.History, err = v.entryChanges(id)
+			alert.History, err = v.EntryChanges(id)
 			return alert, err
 		}
 		if !errors.Is(err, watchlist.ErrNotFound) {

@@ -102,10 +102,7 @@ var schema = []declared{
 
 // buckets lists the buckets of the schema.
 func buckets() (all []bucket) {
-	for _, d := range schema {
-		all = append(all, d.layout())
-	}
-	return all
+	return watchlist.Map(schema, declared.layout)
 }
 
 // named is the schema by the names of its buckets.

@@ -3,8 +3,8 @@ package registry
 import (
 	"bytes"
 	"encoding/binary"
-	"errors"
 
+	"vigie/internal/wait"
 	"vigie/watchlist"
 )
 
@@ -32,11 +32,8 @@ func (t *Tx) preserve(id watchlist.EntryID) error {
 		return nil
 	}
 	old, err := t.Entry(id)
-	if errors.Is(err, watchlist.ErrNotFound) {
-		return nil
-	}
 	if err != nil {
-		return err
+		return wait.Ignore(err, watchlist.ErrNotFound)
 	}
 	key := ExhibitKey(id, old.Revision)
 	r, found, err := t.get(Exhibits.bucket, key)

@@ -10,6 +10,7 @@ import (
 	bolt "go.etcd.io/bbolt"
 
 	"vigie/cluster/registry"
+	"vigie/cluster/store/seal"
 	"vigie/watchlist"
 )
 
@@ -17,7 +18,7 @@ const checkedEntries = 20
 
 // countingSealer counts the values that are opened.
 type countingSealer struct {
-	registry.Sealer
+	seal.Sealer
 	opened atomic.Int64
 }
 

@@ -1,6 +1,7 @@
 package registry
 
 import (
+	"cmp"
 	"slices"
 
 	"vigie/watchlist"
@@ -63,6 +64,6 @@ func (s *Store) Disclosures() ([]Disclosure, error) { return read(s, (*View).Dis
 // Disclosures lists what is disclosed to partners, in the order of Index.
 func (v *View) Disclosures() ([]Disclosure, error) {
 	list, err := Disclosures.List(v)
-	slices.SortStableFunc(list, func(a, b Disclosure) int { return int(min(max(int64(a.Index)-int64(b.Index), -1), 1)) })
+	slices.SortStableFunc(list, func(a, b Disclosure) int { return cmp.Compare(a.Index, b.Index) })
 	return list, err
 }

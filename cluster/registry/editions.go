@@ -16,11 +16,6 @@ func (s *Store) TakenOff() (all []watchlist.TakenOff, key []byte, err error) {
 	return all, key, err
 }
 
-// EntryChanges is Store.EntryChanges within a transaction.
-func (t *Tx) EntryChanges(id watchlist.EntryID) ([]watchlist.EntryChange, error) {
-	return t.entryChanges(id)
-}
-
 func mergedPartKey(x watchlist.MergedPart) []byte { return []byte(x.Into + "/" + x.Entry.ID) }
 
 // DropMergedParts deletes the parts of an entry, if it has any.

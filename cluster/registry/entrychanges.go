@@ -10,10 +10,11 @@ import (
 // the entry itself or, of older ones, kept as the others are. There are none of a partner's
 // entry, nor of one from before changes were kept.
 func (s *Store) EntryChanges(id watchlist.EntryID) ([]watchlist.EntryChange, error) {
-	return read(s, func(v *View) ([]watchlist.EntryChange, error) { return v.entryChanges(id) })
+	return read(s, func(v *View) ([]watchlist.EntryChange, error) { return v.EntryChanges(id) })
 }
 
-func (v *View) entryChanges(id watchlist.EntryID) ([]watchlist.EntryChange, error) {
+// EntryChanges is Store.EntryChanges within a view or a transaction.
+func (v *View) EntryChanges(id watchlist.EntryID) ([]watchlist.EntryChange, error) {
 	var out []watchlist.EntryChange
 	e, err := v.Entry(id)
 	if err != nil && !errors.Is(err, watchlist.ErrNotFound) {

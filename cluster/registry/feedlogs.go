@@ -2,6 +2,7 @@ package registry
 
 import (
 	"bytes"
+	"cmp"
 	"encoding/binary"
 	"errors"
 	"iter"
@@ -62,9 +63,7 @@ func FindCommonLog(feeds []Feed, bodies uint8) (best *Feed) {
 			continue
 		}
 		posts[f.LogID()]++
-		if best == nil {
-			best = f
-		}
+		best = cmp.Or(best, f)
 		lead := posts[f.LogID()] - posts[best.LogID()]
 		winsTie := lead == 0 && f.Size > best.Size
 		if lead > 0 || winsTie {

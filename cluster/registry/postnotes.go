@@ -81,7 +81,7 @@ func (v *View) listPostNotes() ([]watchlist.PostNote, error) {
 	clearances, clearancesErr := Clearances.List(v)
 	arrests, arrestsErr := Arrests.List(v)
 	decoys, decoysErr := Canaries.List(v)
-	terms, termsErr := allAs[watchlist.PostTerms](v, bucketPostTerms)
+	terms, termsErr := allWithPrefix[watchlist.PostTerms](v, bucketPostTerms, nil)
 	journal, journalErr := Journal.List(v)
 	holds, holdsErr := Holds.List(v)
 	if err := errors.Join(holdsErr, familiesErr, clearancesErr, arrestsErr, decoysErr, termsErr, journalErr); err != nil {

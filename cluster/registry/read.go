@@ -250,9 +250,11 @@ func decodeClock(r Record) (int64, error) {
 
 // Batches lists the imports that can still be undone, the newest first.
 func (s *Store) Batches() ([]watchlist.Batch, error) {
-	return sorted(s, Batches.bucket, func(a, b watchlist.Batch) int {
+	out, err := Batches.List(s)
+	slices.SortFunc(out, func(a, b watchlist.Batch) int {
 		return cmp.Or(cmp.Compare(b.CreatedAt, a.CreatedAt), cmp.Compare(a.ID, b.ID))
 	})
+	return out, err
 }
 
 // Undos gives up to limit records of what a batch wrote and was not put back yet: first
@@ -313,14 +315,6 @@ func (v *View) Idem(actor, key string) (Idem, error) {
 
 // IdemAt is Idem for the key of a queue line.
 func (v *View) IdemAt(key []byte) (Idem, error) { return getAs[Idem](v, bucketIdem, key) }
-
-func sorted[T any](s *Store, b bucket, by func(a, b T) int) ([]T, error) {
-	return read(s, func(v *View) ([]T, error) {
-		out, err := allAs[T](v, b)
-		slices.SortFunc(out, by)
-		return out, err
-	})
-}
 
 // Level is the feature level that commands of the cluster may need, 1 at first.
 func (s *Store) Level() (uint16, error) { return Level.Get(s) }

@@ -35,10 +35,8 @@ func (v *View) BlockedPhotos(partner watchlist.Country) (map[watchlist.BlobID]wa
 		if err != nil {
 			return nil, err
 		}
-		if c.Entry != nil {
-			for _, photo := range photosOf(c.Entry) {
-				photos[photo] = c.ID
-			}
+		for _, photo := range photosOf(c.Entry) {
+			photos[photo] = c.ID
 		}
 	}
 	return photos, nil

@@ -1,9 +1,9 @@
 package registry
 
 import (
-	"errors"
 	"fmt"
 
+	"vigie/internal/wait"
 	"vigie/watchlist"
 	"vigie/watchlist/sharing"
 )
@@ -110,9 +110,7 @@ func (v *View) unchanged(r *Returned) (bool, error) {
 			return false, nil // A post has returned the ending, so nothing is left to decide.
 		}
 	}
-	if errors.Is(err, watchlist.ErrNotFound) {
-		err = nil
-	}
+	err = wait.Ignore(err, watchlist.ErrNotFound)
 	return revision == r.Revision, err
 }
 

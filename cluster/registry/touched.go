@@ -213,9 +213,7 @@ func (v *View) touchedSince(since uint64) ([]watchlist.Change, error) {
 // ListWritten returns the ids of the entries that were written or removed after a raft index. ok is as of ChangedSince.
 func (s *Store) ListWritten(since uint64) (ids []watchlist.EntryID, ok bool) {
 	changes, err := read(s, func(v *View) ([]watchlist.Change, error) { return v.touchedSince(since) })
-	for _, c := range changes {
-		ids = append(ids, c.ID)
-	}
+	ids = watchlist.Map(changes, func(c watchlist.Change) watchlist.EntryID { return c.ID })
 	return ids, err == nil
 }
 

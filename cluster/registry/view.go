@@ -191,9 +191,6 @@ func decodeAs[T any](b bucket, r Record) (T, error) {
 	return out, nil
 }
 
-// allAs reads and decodes a whole bucket, in the order of the keys.
-func allAs[T any](v *View, b bucket) ([]T, error) { return allWithPrefix[T](v, b, nil) }
-
 // allHidden is allWithPrefix for a bucket with hidden keys. Its file is in another order on each node, which no command may depend on.
 func allHidden[T any](v *View, b bucket, prefix []byte) (out []T, _ error) {
 	var records []Record

@@ -15,6 +15,7 @@ import (
 	"vigie/cluster/fsm"
 	"vigie/cluster/member/transport"
 	"vigie/cluster/store/disk"
+	"vigie/cluster/store/seal"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 )
@@ -32,7 +33,7 @@ const (
 // fields before the first Apply.
 type Proposer struct {
 	rep *Replica
-	key fsm.Sealer
+	key seal.Sealer
 	// wall returns the time for the command after the one stamped last, or refuses to stamp.
 	wall func(last int64) (int64, error)
 	// OnNewTerm, if not nil, runs before the first stamp of a term.
@@ -56,7 +57,7 @@ type Proposer struct {
 
 // NewProposer returns a Proposer that seals with key. wall gets the last stamped time and returns the next, both in
 // Unix milliseconds.
-func NewProposer(r *Replica, key fsm.Sealer, wall func(int64) (int64, error)) *Proposer {
+func NewProposer(r *Replica, key seal.Sealer, wall func(int64) (int64, error)) *Proposer {
 	p := &Proposer{
 		rep: r, key: key, wall: wall,
 		gate: make(chan struct{}, 1), ended: make(chan struct{}), slots: make(chan struct{}, maxInFlight),
@@ -234,10 +235,7 @@ func (p *Proposer) enqueue(list []*proposal) []entry {
 		return []entry{{list: list, err: err}}
 	}
 	if len(list) > 1 {
-		commands := make([][]byte, len(list))
-		for i, q := range list {
-			commands[i] = q.encoded
-		}
+		commands := watchlist.Map(list, func(q *proposal) []byte { return q.encoded })
 		sealed, err := fsm.SealGroup(p.key, commands, now)
 		return []entry{p.applySealed(list, sealed, err)}
 	}

@@ -11,8 +11,6 @@ import (
 	"syscall"
 	"time"
 
-	"vigie/internal/wait"
-
 	"github.com/hashicorp/go-hclog"
 	"github.com/hashicorp/raft"
 	"golang.org/x/sync/errgroup"
@@ -25,6 +23,8 @@ import (
 	"vigie/cluster/seam"
 	"vigie/cluster/store/datadir"
 	"vigie/cluster/store/disk"
+	"vigie/cluster/store/seal"
+	"vigie/internal/wait"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 )
@@ -274,7 +274,7 @@ func (r *Replica) restoreNewest(rc Config, snaps *SnapshotStore) (behind bool, e
 
 // behindSnapshot reports whether the newest snapshot holds a later state than the registry. A higher raft index alone
 // does not prove that, because the last entries may not be commands.
-func (r *Replica) behindSnapshot(snaps raft.SnapshotStore, key snapshot.Sealer) (bool, error) {
+func (r *Replica) behindSnapshot(snaps raft.SnapshotStore, key seal.Sealer) (bool, error) {
 	list, err := snaps.List()
 	if err != nil {
 		return false, fmt.Errorf("listing snapshots: %w", err)

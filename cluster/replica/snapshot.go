@@ -16,6 +16,7 @@ import (
 	"vigie/cluster/registry"
 	"vigie/cluster/replica/snapshot"
 	"vigie/cluster/store/datadir"
+	"vigie/internal/wait"
 )
 
 // TakeSnapshot has raft write a snapshot and waits for it. While the caller waits, snapshots are written without the
@@ -40,10 +41,7 @@ func (r *Replica) VerifySnapshot(ctx context.Context) (err error) {
 	for err == nil && ctx.Err() == nil {
 		_, err = in.Next()
 	}
-	if errors.Is(err, io.EOF) {
-		return nil
-	}
-	return err
+	return wait.Ignore(err, io.EOF)
 }
 
 // Seed writes the snapshot and the term from which raft starts a cluster of one with the state v.

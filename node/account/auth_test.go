@@ -89,8 +89,7 @@ func TestNewPasswordRules(t *testing.T) {
 
 func TestTokens(t *testing.T) {
 	t.Parallel()
-	a, err := NewSessionToken()
-	testkit.Must(t, err)
+	a := NewSessionToken()
 	a.Index = 42
 	b, ok := ParseSessionToken(a.String())
 	if !ok || b != a || len(a.Hash()) != 64 || strings.Contains(a.String(), a.Hash()) {
@@ -100,13 +99,12 @@ func TestTokens(t *testing.T) {
 	if b.Hash() != a.Hash() {
 		t.Error("the index changes the hash")
 	}
-	k, err := NewAPIKeyToken("00ff00ff00ff00ff")
-	testkit.Must(t, err)
+	k := NewAPIKeyToken("00ff00ff00ff00ff")
 	l, ok := ParseAPIKeyToken(k.String())
 	if !ok || l != k || !l.Matches(k.Hash()) || l.Matches("") || l.Matches(a.Hash()) {
 		t.Errorf("%v %v", k, l)
 	}
-	if other, _ := NewAPIKeyToken(k.ID); other.Matches(k.Hash()) {
+	if other := NewAPIKeyToken(k.ID); other.Matches(k.Hash()) {
 		t.Error("two secrets are equal")
 	}
 	for _, s := range []string{"", "vs_", "vk_", "vs_x.1", k.String() + "=", a.String() + "x", "vk__" + strings.Repeat("A", 43), "vk_a_" + strings.Repeat("!", 43), "vs_" + strings.Repeat("A", 43), "vs_" + strings.Repeat("A", 43) + ".-1"} {

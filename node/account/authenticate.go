@@ -14,7 +14,6 @@ import (
 // network, and may be called concurrently.
 type Accounts interface {
 	User(id watchlist.UserID) (watchlist.User, error)
-	UserByLogin(login string) (watchlist.User, error)
 	Session(tokenHash string) (watchlist.Session, error)
 	APIKey(id watchlist.KeyID) (watchlist.APIKey, error)
 	// IsShutOut reports whether an edge post's home has disabled an account or a key. Unlike a revocation, that can be taken back.

@@ -7,7 +7,6 @@ import (
 	"testing"
 	"time"
 
-	"vigie/internal/testkit"
 	"vigie/watchlist"
 )
 
@@ -63,10 +62,9 @@ func TestForgedIndexIsNotAwaited(t *testing.T) {
 				return nil
 			},
 		}
-		token, err := NewSessionToken()
-		testkit.Must(t, err)
+		token := NewSessionToken()
 		token.Index = c.index
-		_, err = a.Authenticate(context.Background(), token.String(), now, func() bool { asked = true; return c.may })
+		_, err := a.Authenticate(context.Background(), token.String(), now, func() bool { asked = true; return c.may })
 		if asked != c.asked || waited != c.waited || (err != nil) != c.wantErr || err != nil && !errors.Is(err, ErrUnauthenticated) {
 			t.Errorf("%+v: asked %v, waited %v, %v", c, asked, waited, err)
 		}

@@ -2,7 +2,6 @@ package account
 
 import (
 	"encoding/json"
-	"errors"
 	"fmt"
 	"io/fs"
 	"os"
@@ -11,6 +10,7 @@ import (
 	"time"
 
 	"vigie/internal/durable"
+	"vigie/internal/wait"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 )
@@ -48,10 +48,8 @@ func (l *Logouts) Open(file string) error {
 	defer l.mu.Unlock()
 	l.file = file
 	content, err := os.ReadFile(file)
-	if errors.Is(err, fs.ErrNotExist) {
-		return nil
-	} else if err != nil {
-		return err
+	if err != nil {
+		return wait.Ignore(err, fs.ErrNotExist)
 	}
 	return json.Unmarshal(content, &l.pending)
 }

@@ -38,9 +38,7 @@ func DrawHashedPassword() (password, hash string, err error) {
 		return "", "", err
 	}
 	salt := make([]byte, saltSize)
-	if _, err := rand.Read(salt); err != nil {
-		return "", "", fmt.Errorf("draw a salt: %w", err)
-	}
+	_, _ = rand.Read(salt) // never fails
 	p := drawnParams
 	return password, p.phc(salt, p.deriveKey(password, salt, hashSize)), nil
 }

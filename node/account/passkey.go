@@ -35,11 +35,10 @@ type Passkeys struct {
 // NewPasskeys serves a domain, the relying party's id; origins are the addresses of the
 // pages at which a passkey may be used, such as "https://vigie.example:8443".
 func NewPasskeys(domain, name string, origins []string, tickets *Tickets, now func() time.Time) (*Passkeys, error) {
-	must := true
 	rp, err := webauthn.New(&webauthn.Config{
 		RPID: domain, RPDisplayName: name, RPOrigins: origins, AttestationPreference: protocol.PreferNoAttestation,
 		AuthenticatorSelection: protocol.AuthenticatorSelection{
-			RequireResidentKey: &must, ResidentKey: protocol.ResidentKeyRequirementRequired, UserVerification: protocol.VerificationRequired,
+			RequireResidentKey: new(true), ResidentKey: protocol.ResidentKeyRequirementRequired, UserVerification: protocol.VerificationRequired,
 		},
 	})
 	if err != nil {
@@ -142,9 +141,7 @@ func (p *Passkeys) Begin(u *watchlist.User, list []watchlist.Passkey) (Offer, er
 		return Offer{}, fmt.Errorf("begin to add a passkey: %w", err)
 	}
 	o := Offer{Challenge: s.Challenge, Known: []string{}}
-	for _, a := range made.Response.Parameters {
-		o.Algorithms = append(o.Algorithms, int(a.Algorithm))
-	}
+	o.Algorithms = watchlist.Map(made.Response.Parameters, func(a protocol.CredentialParameter) int { return int(a.Algorithm) })
 	for _, k := range list {
 		o.Known = append(o.Known, base64.RawURLEncoding.EncodeToString(k.ID))
 	}

@@ -64,9 +64,7 @@ func NewHasher(p Params, slots int) (*Hasher, error) {
 	}
 	// The dummy is no hash of anything, but checking against it costs the same.
 	b := make([]byte, saltSize+hashSize)
-	if _, err := rand.Read(b); err != nil {
-		return nil, fmt.Errorf("draw a salt: %w", err)
-	}
+	_, _ = rand.Read(b) // never fails
 	return &Hasher{params: p, slots: semaphore.NewWeighted(int64(slots)), dummy: p.phc(b[:saltSize], b[saltSize:])}, nil
 }
 
@@ -81,9 +79,7 @@ func (p Params) phc(salt, sum []byte) string {
 // first.
 func (h *Hasher) Hash(ctx context.Context, password string) (string, error) {
 	salt := make([]byte, saltSize)
-	if _, err := rand.Read(salt); err != nil {
-		return "", fmt.Errorf("draw a salt: %w", err)
-	}
+	_, _ = rand.Read(salt) // never fails
 	if err := h.acquireSlot(ctx); err != nil {
 		return "", err
 	}

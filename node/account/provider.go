@@ -184,12 +184,9 @@ var factorMethods = [][]string{
 
 // namesTwoFactors reports whether the claim amr says "mfa", or names methods of two kinds.
 func namesTwoFactors(methods []string) bool {
-	kinds := 0
-	for _, kind := range factorMethods {
-		if slices.ContainsFunc(methods, func(method string) bool { return slices.Contains(kind, method) }) {
-			kinds++
-		}
-	}
+	kinds := watchlist.Count(factorMethods, func(kind []string) bool {
+		return slices.ContainsFunc(methods, func(method string) bool { return slices.Contains(kind, method) })
+	})
 	return kinds > 1 || slices.Contains(methods, "mfa")
 }
 
@@ -213,15 +210,8 @@ func (p *Provider) account(subject string, claims map[string]any) (watchlist.Use
 	if u.Login, err = ParseLogin(first(claims, p.cfg.Login)); err != nil {
 		return watchlist.User{}, fmt.Errorf("claim %s is missing or no login (%w): %w", p.cfg.Login, err, ErrUnmapped)
 	}
-	held := map[watchlist.Role]bool{}
-	for _, v := range values(claims, p.cfg.Role) {
-		held[watchlist.Role(p.cfg.Roles[v])] = true
-	}
-	for _, r := range rank {
-		if held[r] && u.Role == "" {
-			u.Role = r
-		}
-	}
+	held := watchlist.Map(values(claims, p.cfg.Role), func(v string) watchlist.Role { return watchlist.Role(p.cfg.Roles[v]) })
+	u.Role = watchlist.FindOrZero(rank, func(r watchlist.Role) bool { return slices.Contains(held, r) })
 	if len(held) == 0 {
 		return watchlist.User{}, fmt.Errorf("claim %s is not in the ID token, or empty: %w", p.cfg.Role, ErrUnmapped)
 	}

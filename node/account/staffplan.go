@@ -188,12 +188,7 @@ func findOffice(known []string, name string) string {
 	if slices.Contains(known, name) {
 		return name
 	}
-	for _, office := range known {
-		if watchlist.SameOffice(office, name) {
-			return office
-		}
-	}
-	return ""
+	return watchlist.FindOrZero(known, func(office string) bool { return watchlist.SameOffice(office, name) })
 }
 
 // addChange puts a change into the plan, unless it changes nothing or is not allowed.

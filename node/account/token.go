@@ -6,7 +6,6 @@ import (
 	"crypto/subtle"
 	"encoding/base64"
 	"encoding/hex"
-	"fmt"
 	"strconv"
 	"strings"
 
@@ -33,10 +32,7 @@ type SessionToken struct {
 }
 
 // NewSessionToken draws a token of 256 random bits.
-func NewSessionToken() (SessionToken, error) {
-	s, err := newSecret()
-	return SessionToken{secret: s}, err
-}
+func NewSessionToken() SessionToken { return SessionToken{secret: newSecret()} }
 
 // ParseSessionToken reads a token; ok is false when s doesn't have the form.
 func ParseSessionToken(s string) (t SessionToken, ok bool) {
@@ -70,10 +66,7 @@ type APIKeyToken struct {
 }
 
 // NewAPIKeyToken draws a secret of 256 random bits for the key id.
-func NewAPIKeyToken(id watchlist.KeyID) (APIKeyToken, error) {
-	s, err := newSecret()
-	return APIKeyToken{ID: id, secret: s}, err
-}
+func NewAPIKeyToken(id watchlist.KeyID) APIKeyToken { return APIKeyToken{ID: id, secret: newSecret()} }
 
 // ParseAPIKeyToken reads a key; ok is false when s doesn't have the form.
 func ParseAPIKeyToken(s string) (t APIKeyToken, ok bool) {
@@ -99,12 +92,10 @@ func (t APIKeyToken) Matches(hash string) bool {
 	return subtle.ConstantTimeCompare([]byte(t.Hash()), []byte(hash)) == 1
 }
 
-func newSecret() (string, error) {
+func newSecret() string {
 	b := make([]byte, secretSize)
-	if _, err := rand.Read(b); err != nil {
-		return "", fmt.Errorf("draw a secret: %w", err)
-	}
-	return base64.RawURLEncoding.EncodeToString(b), nil
+	_, _ = rand.Read(b) // never fails
+	return base64.RawURLEncoding.EncodeToString(b)
 }
 
 func validSecret(s string) bool {

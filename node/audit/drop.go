@@ -86,7 +86,7 @@ func (l *Log) Drop(before int64, owed func(watchlist.AuditEvent) bool) (first ui
 	l.dropping.Lock()
 	defer l.dropping.Unlock()
 	l.mu.RLock()
-	firsts, now := append([]uint64(nil), l.firsts...), l.start
+	firsts, now := slices.Clone(l.firsts), l.start
 	l.mu.RUnlock()
 	next := now
 	begins, err := l.beginsOf(firsts, before)

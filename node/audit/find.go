@@ -167,9 +167,7 @@ func (f *finder) lookUpRun(r *run) (found []posting, err error) {
 	}
 	slices.Sort(all)
 	all = slices.Compact(all)
-	for _, nth := range all {
-		found = append(found, posting{seq: r.First + nth})
-	}
+	found = watchlist.Map(all, func(nth uint64) posting { return posting{seq: r.First + nth} })
 	repeats, err := r.readValues(file, f.log.opt.Sealer, termRepeats)
 	for repeat := range slices.Chunk(repeats, 3) {
 		if _, isFound := slices.BinarySearch(all, repeat[1]); isFound {

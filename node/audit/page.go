@@ -72,9 +72,6 @@ func (p *Page) hasRoot(want []byte) bool {
 	return err == nil && bytes.Equal(root, want)
 }
 
-// Last is the number of the last event.
-func (p *Page) Last() uint64 { return p.First + p.tree.End() - 1 }
-
 // Root is the root of the tree.
 func (p *Page) Root() ([]byte, error) {
 	h, err := p.tree.GetRootHash(nil)

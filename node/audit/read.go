@@ -6,6 +6,7 @@ import (
 	"os"
 	"sort"
 
+	"vigie/internal/wait"
 	"vigie/watchlist"
 )
 
@@ -43,9 +44,7 @@ func (l *Log) ReadCanonical(first, last uint64, maxBytes int) (events [][]byte, 
 		}
 		return nil
 	})
-	if errors.Is(err, errEnough) {
-		err = nil
-	}
+	err = wait.Ignore(err, errEnough)
 	return events, err
 }
 

@@ -51,9 +51,7 @@ func IsListExport(e *watchlist.AuditEvent) bool {
 // appendTerms appends an event's terms, except that of its post.
 func appendTerms(terms []Term, e *watchlist.AuditEvent) []Term {
 	terms = append(terms, ByAccount(e.Principal))
-	for _, id := range slices.Concat(e.Entries, e.Suppressed, e.Named) {
-		terms = append(terms, ByEntry(id))
-	}
+	terms = append(terms, watchlist.Map(slices.Concat(e.Entries, e.Suppressed, e.Named), ByEntry)...)
 	for i := range e.Findings {
 		terms = append(terms, ByEntry(e.Findings[i].Encounter.Entry))
 	}

@@ -65,48 +65,40 @@ func isMailAddress(text string) bool {
 	return err == nil && address.Address == text
 }
 
-// advise returns the remedy if something is wrong, and otherwise "".
-func advise(isWrong bool, remedy string) string {
-	if isWrong {
-		return remedy
-	}
-	return ""
-}
-
 func checkRecipients(s *Settings) string {
 	isMalformed := slices.ContainsFunc(s.Alarm.To, func(to string) bool { return !isMailAddress(to) })
-	return advise(isMalformed || len(s.Alarm.To) > maxRecipients, "give at most 10 mail addresses, with commas between")
+	return adviseIf(isMalformed || len(s.Alarm.To) > maxRecipients, "give at most 10 mail addresses, with commas between")
 }
 
 func checkMailServer(s *Settings) string {
 	host, _ := s.Alarm.SplitServer()
 	isWanted := s.Alarm.Server != "" || len(s.Alarm.To) > 0
-	return advise(isWanted && host == "", "give the mail server as HOST or HOST:PORT, such as smtp.police.example")
+	return adviseIf(isWanted && host == "", "give the mail server as HOST or HOST:PORT, such as smtp.police.example")
 }
 
 func checkMailUser(s *Settings) string {
-	return advise((s.Alarm.User == "") != (s.Alarm.Password == ""), "give alarm.user and alarm.password together, or empty both")
+	return adviseIf((s.Alarm.User == "") != (s.Alarm.Password == ""), "give alarm.user and alarm.password together, or empty both")
 }
 
 func checkSender(s *Settings) string {
-	return advise(s.Alarm.From != "" && !isMailAddress(s.Alarm.From), "give one address such as vigie@police.example")
+	return adviseIf(s.Alarm.From != "" && !isMailAddress(s.Alarm.From), "give one address such as vigie@police.example")
 }
 
 func checkMailCertificates(s *Settings) string {
 	text := s.Alarm.Certificates
-	return advise(text != "" && !x509.NewCertPool().AppendCertsFromPEM([]byte(text)), "give certificates in PEM")
+	return adviseIf(text != "" && !x509.NewCertPool().AppendCertsFromPEM([]byte(text)), "give certificates in PEM")
 }
 
 func checkPlainMail(s *Settings) string {
-	return advise(s.Alarm.Plain && s.Alarm.NeedsTLS(), "empty alarm.user and alarm.certificates first: those need encryption")
+	return adviseIf(s.Alarm.Plain && s.Alarm.NeedsTLS(), "empty alarm.user and alarm.certificates first: those need encryption")
 }
 
 func checkAlarmLanguage(s *Settings) string {
-	return advise(!slices.Contains([]string{"fr", "en", "pt"}, s.Alarm.Language), "use fr, en or pt")
+	return adviseIf(!slices.Contains([]string{"fr", "en", "pt"}, s.Alarm.Language), "use fr, en or pt")
 }
 
 func checkSkippedSteps(s *Settings) string {
 	steps := []string{"voters", "post", "staff", "partner", "list", "backup", "alarm"}
 	isUnknown := slices.ContainsFunc(s.Setup.Skip, func(step string) bool { return !slices.Contains(steps, step) })
-	return advise(isUnknown, "choose among "+strings.Join(steps, ", "))
+	return adviseIf(isUnknown, "choose among "+strings.Join(steps, ", "))
 }

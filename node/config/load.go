@@ -17,6 +17,7 @@ import (
 	"vigie/cluster/store/seal"
 	"vigie/internal/hint"
 	"vigie/internal/lazyregexp"
+	"vigie/watchlist"
 	"vigie/watchlist/sheet"
 )
 
@@ -41,11 +42,7 @@ type Problems []Problem
 
 // Error implements error, one problem a line.
 func (p Problems) Error() string {
-	lines := make([]string, len(p))
-	for i, x := range p {
-		lines[i] = x.Error()
-	}
-	return strings.Join(lines, "\n")
+	return strings.Join(watchlist.Map(p, Problem.Error), "\n")
 }
 
 // SystemFile is the configuration of the package's service.
@@ -88,8 +85,7 @@ func Parse(path string, b []byte) (*Config, error) {
 	}
 	c.path = abs
 	b, err = sheet.Text(b)
-	var bad sheet.Error
-	if errors.As(err, &bad) {
+	if bad, ok := errors.AsType[sheet.Error](err); ok {
 		return nil, Problems{{File: path, Line: bad.Line, Detail: bad.Detail}}
 	}
 	dec := yaml.NewDecoder(bytes.NewReader(b))

@@ -92,10 +92,5 @@ var Rows = []*Row{
 
 // FindRow returns the row of a key, or nil.
 func FindRow(key string) *Row {
-	for _, r := range Rows {
-		if r.Key == key {
-			return r
-		}
-	}
-	return nil
+	return watchlist.FindOrZero(Rows, func(r *Row) bool { return r.Key == key })
 }

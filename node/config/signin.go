@@ -8,6 +8,8 @@ import (
 	"os"
 	"slices"
 	"strings"
+
+	"vigie/watchlist"
 )
 
 // SignIn says how people sign in.
@@ -106,9 +108,7 @@ func listOrigins(a *Advertise) (origins []string) {
 	host, port, _ := net.SplitHostPort(a.API) // checkAddresses reports an error.
 	for _, h := range append([]string{host, "localhost"}, a.Hosts...) {
 		origin := "https://" + strings.TrimSuffix(net.JoinHostPort(h, port), ":443")
-		if !slices.Contains(origins, origin) {
-			origins = append(origins, origin)
-		}
+		origins = watchlist.AppendMissing(origins, origin)
 	}
 	return origins
 }

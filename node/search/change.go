@@ -58,12 +58,8 @@ func (m *Manager) defaultCalibration() *models.Calibration {
 
 // findBuiltIn returns the calibration of a version if the program carries it, or nil.
 func (m *Manager) findBuiltIn(version string) *models.Calibration {
-	for _, c := range []*models.Calibration{m.shipped, m.earlier} {
-		if c != nil && c.Version() == version {
-			return c
-		}
-	}
-	return nil
+	known := []*models.Calibration{m.shipped, m.earlier}
+	return watchlist.FindOrZero(known, func(c *models.Calibration) bool { return c != nil && c.Version() == version })
 }
 
 // followDecisions switches to the calibration in force whenever that changes, and retries after a failure.
@@ -82,7 +78,7 @@ func (m *Manager) followDecisions(ctx context.Context) {
 		m.archives.prune(m.Applied(), m.opt.Gallery.History, m.opt.Logger)
 		to := m.targetOf(*m.history.Load())
 		if m.cur.Load().calib.Version() == to.version {
-			m.progress.current()
+			m.progress.set(Current)
 			continue
 		}
 		err := m.switchTo(ctx, to)

@@ -1,6 +1,7 @@
 package search
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -56,10 +57,7 @@ func open(c config.Faces, model string, second *SecondEncoder, log *slog.Logger)
 	if err != nil {
 		return nil, err
 	}
-	workers := c.Workers
-	if workers == 0 {
-		workers = runtime.GOMAXPROCS(0)
-	}
+	workers := cmp.Or(c.Workers, runtime.GOMAXPROCS(0))
 	opt := face.Options{
 		ModelDir: dir, Workers: workers, Queue: c.MaxQueue, MaxBytes: c.MaxBytes, MaxPixels: c.MaxPixels, Logger: log,
 		GoFace: c.Engine == "go-face",
@@ -192,9 +190,5 @@ func Kernel(name string) (*kernel.Set, error) {
 
 // KernelNames lists the kernels that this CPU can run, the fastest first.
 func KernelNames() string {
-	var names []string
-	for _, k := range kernel.Available() {
-		names = append(names, k.Name())
-	}
-	return strings.Join(names, ", ")
+	return strings.Join(watchlist.Map(kernel.Available(), (*kernel.Set).Name), ", ")
 }

@@ -1,6 +1,7 @@
 package search
 
 import (
+	"cmp"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -11,14 +12,14 @@ import (
 	"runtime"
 	"strings"
 
-	"vigie/matcher/face"
-
 	"github.com/prometheus/client_golang/prometheus"
 
 	"vigie/internal/hint"
+	"vigie/matcher/face"
 	"vigie/matcher/face/apart"
 	"vigie/matcher/face/onnx"
 	"vigie/node/config"
+	"vigie/watchlist"
 )
 
 // workerSetup holds the settings that a node sends to its worker process.
@@ -65,9 +66,7 @@ func StartWorker(c config.Faces, logs config.Log, model string, log *slog.Logger
 	if c.Engine == "off" {
 		return open(c, model, nil, log)
 	}
-	if c.Workers == 0 {
-		c.Workers = runtime.GOMAXPROCS(0)
-	}
+	c.Workers = cmp.Or(c.Workers, runtime.GOMAXPROCS(0))
 	worker, err := startWorker(workerSetup{Faces: c, Log: logs, Model: model, MayStayUnconfined: mayStayUnconfined()}, log)
 	if err != nil {
 		return nil, err
@@ -123,8 +122,7 @@ func startWorker(s workerSetup, log *slog.Logger) (*apart.Engine, error) {
 		},
 		Setup: setup, Workers: c.Workers, Queue: c.MaxQueue, MaxBytes: c.MaxBytes, Logger: log,
 	})
-	var why *apart.StartError
-	if errors.As(err, &why) && why.Hint != "" {
+	if why, ok := errors.AsType[*apart.StartError](err); ok && why.Hint != "" {
 		return nil, hint.Wrap(err, "%s", why.Hint)
 	}
 	return e, err
@@ -140,13 +138,9 @@ func executablePath() (string, error) {
 
 // workerEnv removes Vigie's variables, which may hold credentials, from the worker's environment. VIGIE_MODELS stays.
 func workerEnv(env []string) []string {
-	var out []string
-	for _, kv := range env {
-		if !strings.HasPrefix(kv, "VIGIE_") || strings.HasPrefix(kv, "VIGIE_MODELS=") {
-			out = append(out, kv)
-		}
-	}
-	return out
+	return watchlist.Filter(env, func(kv string) bool {
+		return !strings.HasPrefix(kv, "VIGIE_") || strings.HasPrefix(kv, "VIGIE_MODELS=")
+	})
 }
 
 // WorkerCollector returns the metric that counts how often the worker process had to be restarted.

@@ -53,10 +53,8 @@ func (w *Reencoder) work(ctx context.Context, s *survey) error {
 func (w *Reencoder) encodeEntry(ctx context.Context, id watchlist.EntryID) (command.ReencodeEntry, error) {
 	item := command.ReencodeEntry{Entry: id}
 	e, err := w.List.Entry(id)
-	if errors.Is(err, watchlist.ErrNotFound) {
-		return item, nil
-	} else if err != nil {
-		return item, err
+	if err != nil {
+		return item, wait.Ignore(err, watchlist.ErrNotFound)
 	}
 	for _, f := range w.countFaces(e, new(watchlist.Reencoding)) {
 		began := time.Now()

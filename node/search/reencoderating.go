@@ -11,12 +11,9 @@ var laterFlags = []string{watchlist.FlagStretched, watchlist.FlagBystander, watc
 
 // listUnrated returns the faces of an entry that have a photo and still lack a unified quality score.
 func (w *Reencoder) listUnrated(e *watchlist.Entry) (pending []watchlist.Face) {
-	for _, f := range e.Faces {
-		if f.Photo != "" && !f.IsPictureOnly() && !f.Quality.IsRated() && w.problems[faceKey{e.ID, f.ID}] == "" {
-			pending = append(pending, f)
-		}
-	}
-	return pending
+	return watchlist.Filter(e.Faces, func(f watchlist.Face) bool {
+		return f.Photo != "" && !f.IsPictureOnly() && !f.Quality.IsRated() && w.problems[faceKey{e.ID, f.ID}] == ""
+	})
 }
 
 // findRating returns the quality of an examined photo. A spoilt one seldom gives the same template twice, and may show no face at all

@@ -2,10 +2,12 @@ package search
 
 import (
 	"bytes"
+	"cmp"
 	"fmt"
 	"iter"
 	"os"
 	"path/filepath"
+	"slices"
 	"sync"
 	"sync/atomic"
 
@@ -76,17 +78,12 @@ func (sp *space) close() error {
 func (m *Manager) chooseInitial(history []watchlist.CalibrationDecision) *space {
 	var first, kept *models.Calibration
 	for _, c := range m.listUsable(history) {
-		if first == nil {
-			first = c
-		}
+		first = cmp.Or(first, c)
 		if kept == nil && m.hasFiles(c.Version()) {
 			kept = c
 		}
 	}
-	c := first
-	if kept != nil {
-		c = kept
-	}
+	c := cmp.Or(kept, first)
 	if m.opt.Key != nil {
 		if err := os.MkdirAll(m.opt.Dir, 0o700); err != nil {
 			m.opt.Logger.Error("the folder of the gallery's files can't be made", "error", err)
@@ -103,8 +100,7 @@ func (m *Manager) chooseInitial(history []watchlist.CalibrationDecision) *space 
 func (m *Manager) listUsable(history []watchlist.CalibrationDecision) []*models.Calibration {
 	var out []*models.Calibration
 	seen := map[string]bool{}
-	for i := len(history) - 1; i >= 0; i-- {
-		d := history[i]
+	for _, d := range slices.Backward(history) {
 		if seen[d.Version] {
 			continue
 		}
@@ -174,12 +170,7 @@ func (m *Manager) removeUnused(keep ...string) {
 		return
 	}
 	for _, e := range list {
-		_, isPast := parseArchive(e.Name())
-		stays := isPast
-		for _, k := range keep {
-			stays = stays || e.Name() == k
-		}
-		if stays {
+		if _, isPast := parseArchive(e.Name()); isPast || slices.Contains(keep, e.Name()) {
 			continue
 		}
 		if err := os.RemoveAll(filepath.Join(m.opt.Dir, e.Name())); err != nil {

@@ -62,8 +62,6 @@ func (r *progress) set(s State) {
 	}
 }
 
-func (r *progress) current() { r.set(Current) }
-
 func (r *progress) begin(total int64) {
 	r.done.Store(0)
 	r.mu.Lock()

@@ -76,10 +76,8 @@ func (s *Referrals) makesCopies() bool {
 // readHit returns a record's stop if its attachment is evidence now, and otherwise nil.
 func (s *Referrals) readHit(id watchlist.AdjudicationID) (stop, error) {
 	record, err := s.Records.Adjudication(id)
-	if errors.Is(err, watchlist.ErrNotFound) {
-		return nil, nil
-	} else if err != nil {
-		return nil, err
+	if err != nil {
+		return nil, wait.Ignore(err, watchlist.ErrNotFound)
 	}
 	st, err := s.readStop(&record)
 	if err != nil || !st.isHit() {

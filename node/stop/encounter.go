@@ -1,8 +1,6 @@
 package stop
 
 import (
-	"slices"
-
 	"vigie/watchlist"
 	"vigie/watchlist/stop/stopview"
 )
@@ -21,9 +19,7 @@ func MakeEncounter(search watchlist.Encounter, c watchlist.Candidate) watchlist.
 		case watchlist.EvidenceParents:
 			kind = watchlist.EvidenceName
 		}
-		if !slices.Contains(kinds, kind) {
-			kinds = append(kinds, kind)
-		}
+		kinds = watchlist.AppendMissing(kinds, kind)
 	}
 	if c.Unsettled {
 		kinds = watchlist.MarkUnsettled(kinds)

@@ -15,7 +15,7 @@ import (
 
 	"github.com/fxamacker/cbor/v2"
 
-	"vigie/cluster/registry"
+	"vigie/cluster/store/seal"
 	"vigie/internal/durable"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
@@ -52,7 +52,7 @@ type RecordCopies struct {
 	WereLost bool
 
 	path   string
-	sealer registry.Sealer
+	sealer seal.Sealer
 
 	mu      sync.Mutex
 	file    copiesFile // file and version are guarded by mu. A change replaces the file's slice and maps.
@@ -60,7 +60,7 @@ type RecordCopies struct {
 }
 
 // OpenRecordCopies reads the file, which need not exist. A file that can't be read is fetched from the home again.
-func OpenRecordCopies(path string, sealer registry.Sealer, log *slog.Logger) *RecordCopies {
+func OpenRecordCopies(path string, sealer seal.Sealer, log *slog.Logger) *RecordCopies {
 	c := &RecordCopies{path: path, sealer: sealer}
 	usedMirror, err := durable.ReadMirrored(path, c.decode)
 	if err != nil && !errors.Is(err, fs.ErrNotExist) {
@@ -90,11 +90,10 @@ func (c *RecordCopies) update(change func(*copiesFile)) error {
 	defer c.mu.Unlock()
 	next := c.file
 	next.Records = slices.Clone(next.Records)
-	next.Logins, next.Sent = map[string]string{}, map[watchlist.AdjudicationID]string{}
-	next.FullNames = map[string]string{}
-	maps.Copy(next.FullNames, c.file.FullNames)
-	maps.Copy(next.Logins, c.file.Logins)
-	maps.Copy(next.Sent, c.file.Sent)
+	// Unlike maps.Clone, these are never nil.
+	next.Logins = maps.Collect(maps.All(c.file.Logins))
+	next.FullNames = maps.Collect(maps.All(c.file.FullNames))
+	next.Sent = maps.Collect(maps.All(c.file.Sent))
 	change(&next)
 	before, err := command.Marshal(c.file)
 	if err != nil {

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"errors"
+	"maps"
 	"slices"
 
 	"vigie/cluster/registry"
@@ -128,10 +129,7 @@ func listDecisions(notes *registry.PostNotes) (list []watchlist.ReturnedDecision
 			digests = append(digests, command.DigestClearance(c))
 		}
 	}
-	for _, r := range byKey {
-		list = append(list, r)
-	}
-	return list, digests
+	return slices.Collect(maps.Values(byKey)), digests
 }
 
 // useHomeAccounts undoes useLocalAccounts. Whatever went through the outbox of this post's present or former machine is its own.

@@ -189,12 +189,7 @@ func (c *LocalConfig) findEntry(id watchlist.EntryID) *watchlist.Entry {
 	if e, err := c.Registry.Entry(id); err == nil {
 		return e
 	}
-	for _, p := range c.Provisional() {
-		if p.Entry.ID == id {
-			return p.Entry
-		}
-	}
-	return nil
+	return watchlist.FindOrZero(c.Provisional(), func(p watchlist.ProvisionalEntry) bool { return p.Entry.ID == id }).Entry
 }
 
 // IsEdgePost reports whether this node's records belong to a home cluster.
@@ -265,6 +260,3 @@ func (v *LocalRecords) findPostAccount(post, id string) watchlist.PostAccount {
 	}
 	return watchlist.PostAccount{}
 }
-
-// ListLosses says what the records may lack because of damage.
-func (v *LocalRecords) ListLosses() []watchlist.Loss { return v.Losses() }

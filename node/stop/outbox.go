@@ -91,10 +91,7 @@ func (o *Outbox) Append(ctx context.Context, ev watchlist.AuditEvent) (uint64, e
 		return seq, nil
 	}
 	o.searched = true
-	select {
-	case o.wake <- struct{}{}:
-	default:
-	}
+	wait.Wake(o.wake)
 	return seq, nil
 }
 
@@ -249,12 +246,7 @@ func homeBackoff(last time.Duration, removed bool, err error) time.Duration {
 // countVerdicts counts the verdicts among findings. Only verdicts are logged, because a reader of the log must not
 // learn that a search found somebody who is to be checked discreetly.
 func countVerdicts(findings []watchlist.Finding) (n int) {
-	for i := range findings {
-		if findings[i].Step != nil {
-			n++
-		}
-	}
-	return n
+	return watchlist.Count(findings, func(f watchlist.Finding) bool { return f.Step != nil })
 }
 
 // send proposes a command; an edge post's findings go to its home cluster instead. send returns once this node's stored records have

@@ -78,8 +78,5 @@ func (o *Outbox) queue(items []item) {
 	defer o.mu.Unlock()
 	o.records.Backlog.Add(findings)
 	o.pending = append(o.pending, items...)
-	select {
-	case o.wake <- struct{}{}:
-	default:
-	}
+	wait.Wake(o.wake)
 }

@@ -90,11 +90,7 @@ func (r *ReleaseSearcher) readBasis(stop lifecycle.Stop) searchBasis {
 		basis.provisionalAt = max(basis.provisionalAt, p.WrittenAt)
 	}
 	for _, l := range stop {
-		for _, step := range l.Record.Steps {
-			if step.Corrected {
-				basis.corrections++
-			}
-		}
+		basis.corrections += watchlist.Count(l.Record.Steps, func(step watchlist.VerdictStep) bool { return step.Corrected })
 	}
 	return basis
 }

@@ -14,19 +14,15 @@ import (
 	"syscall"
 
 	"vigie/cluster/member/transport"
+	"vigie/cluster/store/seal"
 	"vigie/internal/durable"
+	"vigie/internal/wait"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 )
 
 // maxUndecided is the most attachments of undecided referrals that a node holds, so that they can't fill its disk.
 const maxUndecided = 1000
-
-// Sealer encrypts files. Open fails when the bytes or ad are not those of Seal.
-type Sealer interface {
-	Seal(plain, ad []byte) ([]byte, error)
-	Open(sealed, ad []byte) ([]byte, error)
-}
 
 // file describes a stored attachment. All of it stands in the file's name, so that a file that can't be read any more
 // is still erased on time.
@@ -63,7 +59,7 @@ type Store struct {
 	OnDamage func(watchlist.AdjudicationID)
 
 	dir    string
-	sealer Sealer
+	sealer seal.Sealer
 
 	mu        sync.Mutex
 	files     map[watchlist.AdjudicationID]file // files, corrected and versions are guarded by mu.
@@ -81,9 +77,9 @@ const removedMark = "removed"
 var errRemoved = fmt.Errorf("this node was removed from the cluster: %w", watchlist.ErrNoLeader)
 
 // OpenStore lists the attachments in dir, which need not exist, and erases what a crash left half-written.
-func OpenStore(dir string, sealer Sealer) (*Store, error) { return openStore(dir, sealer, shred) }
+func OpenStore(dir string, sealer seal.Sealer) (*Store, error) { return openStore(dir, sealer, shred) }
 
-func openStore(dir string, sealer Sealer, eraseLeftover func(path string) error) (*Store, error) {
+func openStore(dir string, sealer seal.Sealer, eraseLeftover func(path string) error) (*Store, error) {
 	s := &Store{dir: dir, sealer: sealer, files: map[watchlist.AdjudicationID]file{}, OnDamage: func(watchlist.AdjudicationID) {}}
 	s.versions = map[watchlist.AdjudicationID]version{}
 	list, err := os.ReadDir(dir)
@@ -268,10 +264,8 @@ func (s *Store) readVersion(id watchlist.AdjudicationID) (version, error) {
 		return known, nil
 	}
 	a, err := s.read(f)
-	if errors.Is(err, errDamaged) {
-		return version{}, nil
-	} else if err != nil {
-		return version{}, err
+	if err != nil {
+		return version{}, wait.Ignore(err, errDamaged)
 	}
 	s.versions[id] = version{HasTraveller: !a.Traveller.IsZero(), CorrectedAt: findCorrectedAt(a)}
 	return s.versions[id], nil

@@ -42,9 +42,7 @@ func (l *location) prepareCorrection(record *watchlist.Adjudication, c *watchlis
 func noteUndo(c *watchlist.Correction, earlier watchlist.Correction) {
 	undo := watchlist.CorrectionUndo{At: c.At, Data: earlier.Traveller, SetsAside: earlier.SetsAside}
 	undo.Data.Photos = nil
-	for _, p := range c.Traveller.Photos {
-		undo.Added = append(undo.Added, p.Source)
-	}
+	undo.Added = watchlist.Map(c.Traveller.Photos, func(p watchlist.TravellerPhoto) watchlist.PhotoSource { return p.Source })
 	c.Undo = append(slices.Clip(earlier.Undo), undo)
 	c.Undo = c.Undo[max(len(c.Undo)-maxUndo, 0):]
 }

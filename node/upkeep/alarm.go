@@ -132,10 +132,7 @@ func (a *Alarm) observeCountry(log *troubleLog, st *cluster.Status, language str
 func (a *Alarm) makeDailyLine(st *cluster.Status, tasks []Task, language string) Task {
 	day := a.Cluster.Now().UTC().Add(-dayBegins).Format(time.DateOnly)
 	line := NewTask(Notice, codeAlive, day, st.Quorum.Answering, st.Quorum.Voters, len(tasks))
-	var titles []string
-	for _, t := range tasks[:min(len(tasks), maxMessages)] {
-		titles = append(titles, "- "+t.Title.In(language))
-	}
+	titles := watchlist.Map(tasks[:min(len(tasks), maxMessages)], func(t Task) string { return "- " + t.Title.In(language) })
 	line.Remedy = texts.Same(strings.Join(titles, "\n"))
 	return line
 }

@@ -91,11 +91,7 @@ func (s *Retention) EraseEnded(ctx context.Context, period time.Duration, actor,
 		if err != nil {
 			return erased, err
 		}
-		for _, r := range res.Items {
-			if r.Code == command.OK {
-				erased++
-			}
-		}
+		erased += watchlist.Count(res.Items, func(r command.Result) bool { return r.Code == command.OK })
 	}
 	return erased, nil
 }

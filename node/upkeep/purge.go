@@ -10,6 +10,7 @@ import (
 	"github.com/hashicorp/raft"
 
 	"vigie/cluster/registry"
+	"vigie/internal/wait"
 	"vigie/watchlist"
 )
 
@@ -134,9 +135,7 @@ func (s *Retention) CompactLog(ctx context.Context, erased uint64) error {
 		return fmt.Errorf("shortening the log: %w", err)
 	}
 	err := s.Cluster.Replica.TakeSnapshot(ctx)
-	if errors.Is(err, raft.ErrNothingNewToSnapshot) {
-		err = nil
-	}
+	err = wait.Ignore(err, raft.ErrNothingNewToSnapshot)
 	if err = errors.Join(err, s.Cluster.Replica.Raft.ReloadConfig(usual)); err != nil {
 		return fmt.Errorf("shortening the log: %w", err)
 	}

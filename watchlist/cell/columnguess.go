@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"vigie/internal/lazyregexp"
+	"vigie/watchlist"
 	"vigie/watchlist/docnum"
 )
 
@@ -85,12 +86,7 @@ func GuessColumn(header string, values iter.Seq[string], today time.Time) Column
 
 // holdsMostly reports whether at least half of the samples pass a test.
 func holdsMostly(samples []string, test func(string) bool) bool {
-	passed := 0
-	for _, text := range samples {
-		if test(text) {
-			passed++
-		}
-	}
+	passed := watchlist.Count(samples, test)
 	return passed > 0 && passed*2 >= len(samples)
 }
 

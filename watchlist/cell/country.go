@@ -47,11 +47,7 @@ func Countries(text string) ([]watchlist.Country, *Error) {
 		if err != nil {
 			return nil, err
 		}
-		for _, c := range found {
-			if !slices.Contains(all, c) {
-				all = append(all, c)
-			}
-		}
+		all = watchlist.AppendMissing(all, found...)
 	}
 	return all, nil
 }
@@ -77,10 +73,7 @@ func readCountry(text string) ([]watchlist.Country, *Error) {
 		case len(found) == 1:
 			return found, nil
 		case len(found) > 1:
-			codes := make([]string, len(found))
-			for i, c := range found {
-				codes[i] = string(c)
-			}
+			codes := watchlist.Map(found, func(c watchlist.Country) string { return string(c) })
 			return nil, &Error{CodeCountryAmbiguous, "this may mean " + strings.Join(codes, " or ") + ": write the code that is meant"}
 		}
 	}

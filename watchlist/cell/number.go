@@ -157,10 +157,5 @@ func readDocument(text string) (watchlist.Document, *Error) {
 
 // countNumbers counts the texts that could each be a whole document number.
 func countNumbers(texts []string) (n int) {
-	for _, s := range texts {
-		if docnum.Identifies(docnum.Normalise(s)) {
-			n++
-		}
-	}
-	return n
+	return watchlist.Count(texts, func(s string) bool { return docnum.Identifies(docnum.Normalise(s)) })
 }

@@ -1,6 +1,10 @@
 package cell
 
-import "time"
+import (
+	"time"
+
+	"vigie/watchlist"
+)
 
 // OrderEvidence counts, for each order, the dates of a column that can be read in it. Dates that mean the same in every
 // order are not counted.
@@ -47,13 +51,7 @@ func (e *OrderEvidence) Candidates() []Order {
 	if day, month := e.alone[DayFirst], e.alone[MonthFirst]; min(day, month)*typingErrors > max(day, month) {
 		return nil
 	}
-	var best []Order
-	for _, order := range orders {
-		if e.fits[order] == most {
-			best = append(best, order)
-		}
-	}
-	return best
+	return watchlist.Filter(orders, func(order Order) bool { return e.fits[order] == most })
 }
 
 // typingErrors says when dates in the other order count as typing errors: up to one in so many.

@@ -3,6 +3,7 @@ package command
 import (
 	"errors"
 	"fmt"
+	"slices"
 
 	"vigie/watchlist"
 )
@@ -146,10 +147,8 @@ func checkBody(b Body) error {
 		if len(v.Items) > MaxItems {
 			return fmt.Errorf("%d of at most %d items: %w", len(v.Items), MaxItems, watchlist.ErrTooLarge)
 		}
-		for _, it := range v.Items {
-			if it.Op != OpCreate && it.Op != OpReplace && it.Op != OpWithdraw {
-				return fmt.Errorf("operation: %w", ErrUnknown)
-			}
+		if slices.ContainsFunc(v.Items, func(it ReportItem) bool { return it.Op != OpCreate && it.Op != OpReplace && it.Op != OpWithdraw }) {
+			return fmt.Errorf("operation: %w", ErrUnknown)
 		}
 	case EntryBatch:
 		if len(v.Items) > MaxItems {

@@ -4,6 +4,8 @@ import (
 	"maps"
 	"reflect"
 	"slices"
+
+	"vigie/watchlist"
 )
 
 // Kind is the number by which the log names the type of a command's body. A number is never reused.
@@ -148,8 +150,5 @@ func KindOf(body Body) Kind { return kindsByType[reflect.TypeOf(body)] }
 
 // ListBodies returns an empty body of each kind, in the order of their numbers.
 func ListBodies() (bodies []Body) {
-	for _, kind := range slices.Sorted(maps.Keys(kinds)) {
-		bodies = append(bodies, kinds[kind].zero)
-	}
-	return bodies
+	return watchlist.Map(slices.Sorted(maps.Keys(kinds)), func(kind Kind) Body { return kinds[kind].zero })
 }

@@ -7,6 +7,7 @@ import (
 	"unicode"
 
 	"vigie/internal/lazyregexp"
+	"vigie/watchlist"
 	"vigie/watchlist/cell"
 	"vigie/watchlist/roster"
 	"vigie/watchlist/sheet"
@@ -125,10 +126,7 @@ func parseTypedLine(line string, today time.Time) (t typedLine) {
 			t.birth = date
 		}
 	}
-	var numbers []string
-	for _, n := range findNumbers(t.rest) {
-		numbers = append(numbers, n.number)
-	}
+	numbers := watchlist.Map(findNumbers(t.rest), func(n labelledNumber) string { return n.number })
 	t.numbers = strings.Join(numbers, " / ")
 	return t
 }

@@ -3,6 +3,8 @@ package mrz
 import (
 	"fmt"
 	"strings"
+
+	"vigie/watchlist"
 )
 
 // Fields is what Compose prints. Texts are folded with Transliterate, and what
@@ -85,11 +87,7 @@ func (c *composer) digit(at span, of ...span) {
 }
 
 func (c *composer) text() []string {
-	out := make([]string, len(c.lines))
-	for i, l := range c.lines {
-		out[i] = string(l)
-	}
-	return out
+	return watchlist.Map(c.lines, func(l []byte) string { return string(l) })
 }
 
 // NameField prints a name as the name field of a zone begins: the words of the

@@ -122,13 +122,7 @@ type Document struct {
 // Wrong lists the checks that failed. An API refuses a zone with any, unless its
 // caller accepts them.
 func (d Document) Wrong() []Check {
-	var out []Check
-	for _, c := range d.Checks {
-		if c.Status == StatusWrong {
-			out = append(out, c)
-		}
-	}
-	return out
+	return watchlist.Filter(d.Checks, func(c Check) bool { return c.Status == StatusWrong })
 }
 
 // MaxNames is the most names that Document.Names gives: a probe takes ten, five of

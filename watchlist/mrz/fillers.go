@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"vigie/internal/lazyregexp"
+	"vigie/watchlist"
 )
 
 // No check digit guards the name, and optical readers often take its fillers for letters, K
@@ -168,11 +169,7 @@ func separatorReadings(name string) []string {
 		return n
 	}
 	slices.SortStableFunc(places, func(a, b int) int { return cmp.Compare(doubt(a), doubt(b)) })
-	var readings []string
-	for _, i := range places {
-		readings = append(readings, name[:i]+"<<"+name[i+2:])
-	}
-	return readings
+	return watchlist.Map(places, func(i int) string { return name[:i] + "<<" + name[i+2:] })
 }
 
 // partedReadings gives the readings of a name in which a letter within a word is a filler: any

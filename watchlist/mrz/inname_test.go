@@ -56,7 +56,7 @@ func TestZoneInNameIsReadInEveryForm(t *testing.T) {
 			}
 			for _, form := range forms {
 				for _, fields := range [][]string{
-					{form(strings.Join(some, "\n"))}, {form(strings.Join(some, " "))}, {form(strings.Join(some, ""))}, mapLines(some, form),
+					{form(strings.Join(some, "\n"))}, {form(strings.Join(some, " "))}, {form(strings.Join(some, ""))}, watchlist.Map(some, form),
 				} {
 					p := probeOfName(t, fields...)
 					number := len(p.Documents) == 1 && p.Documents[0].Number == "A01234987"

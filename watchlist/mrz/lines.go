@@ -35,8 +35,8 @@ func restore(delivered []string) ([]string, Format, error) {
 		return lines, format, nil
 	}
 	// Word processors put one « for two fillers, where optical readers put it for one.
-	doubled, _ := normalise(mapLines(delivered, func(s string) string { return strings.ReplaceAll(s, "«", "<<") }))
-	spaced, _ := normalise(mapLines(delivered, fillSpaces))
+	doubled, _ := normalise(watchlist.Map(delivered, func(s string) string { return strings.ReplaceAll(s, "«", "<<") }))
+	spaced, _ := normalise(watchlist.Map(delivered, fillSpaces))
 	// The safe readings shift no field, so they serve also to name a wrong check digit.
 	var safe, guesses [][]string
 	for _, whole := range [][]string{lines, doubled} {
@@ -71,14 +71,6 @@ func restore(delivered []string) ([]string, Format, error) {
 		}
 	}
 	return nil, "", refusal
-}
-
-func mapLines(lines []string, f func(string) string) []string {
-	out := make([]string, len(lines))
-	for i, line := range lines {
-		out[i] = f(line)
-	}
-	return out
 }
 
 // normalise splits the lines at line breaks, cleans them and checks their characters.
@@ -168,7 +160,7 @@ func withSpacedName(line, spaced string, nameFrom, width int) string {
 
 // lengthenRuns gives back the few fillers that a reader has lost from a line's last long run.
 func lengthenRuns(lines []string, width int) []string {
-	return mapLines(lines, func(line string) string {
+	return watchlist.Map(lines, func(line string) string {
 		at, lost := strings.LastIndex(line, "<<<"), width-len(line)
 		if at < 0 || lost < 0 || lost > maxLostInside {
 			return line

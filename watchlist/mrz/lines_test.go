@@ -5,6 +5,8 @@ import (
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
+
+	"vigie/watchlist"
 )
 
 func TestLinesAsReadersDeliverThem(t *testing.T) {
@@ -25,12 +27,12 @@ func TestLinesAsReadersDeliverThem(t *testing.T) {
 			"one string with spaces":       {strings.Join(zone, " ")},
 			"one string in lower case":     {strings.ToLower(strings.Join(zone, ""))},
 			"framed by control characters": {"\ufeff\x02" + strings.Join(zone, "\r") + "\x03\r\n"},
-			"« for a filler":               mapLines(zone, replace("<", "«")),
-			"« for two fillers":            mapLines(zone, replace("<<", "«")),
-			"one string with « for two":    {strings.Join(mapLines(zone, replace("<<", "«")), "")},
+			"« for a filler":               watchlist.Map(zone, replace("<", "«")),
+			"« for two fillers":            watchlist.Map(zone, replace("<<", "«")),
+			"one string with « for two":    {strings.Join(watchlist.Map(zone, replace("<<", "«")), "")},
 			"one filler short":             short,
 			"one string, one filler short": {strings.Join(short, "")},
-			"no trailing fillers":          mapLines(zone, trim),
+			"no trailing fillers":          watchlist.Map(zone, trim),
 			"broken in the wrong place":    {zone[0][:20], zone[0][20:] + strings.Join(zone[1:], "")},
 		} {
 			got, err := ParseAt(lines, 2026)

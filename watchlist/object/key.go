@@ -64,9 +64,7 @@ func joinWords(text string) string { return strings.Join(cell.Words(text), "") }
 
 // Keys returns the texts to file and look up an object under. Objects that are the Same share a key.
 func Keys(o watchlist.Object) (keys []string) {
-	for _, f := range listForms(o) {
-		keys = append(keys, f.text)
-	}
+	keys = watchlist.Map(listForms(o), func(f form) string { return f.text })
 	slices.Sort(keys)
 	return slices.Compact(keys)
 }

@@ -117,24 +117,14 @@ const (
 func (k Kind) Fields() []Field { return append(slices.Clone(fieldsOf[k]), Unused) }
 
 func joinFields(fields []Field) string {
-	names := make([]string, len(fields))
-	for i, f := range fields {
-		names[i] = string(f)
-	}
-	return strings.Join(names, ", ")
+	return strings.Join(watchlist.Map(fields, func(f Field) string { return string(f) }), ", ")
 }
 
 func listCaseFields() (fields []Field) {
-	for _, f := range field.Case {
-		fields = append(fields, Field(f.Key))
-	}
-	return fields
+	return watchlist.Map(field.Case, func(f field.Field) Field { return Field(f.Key) })
 }
 
 // ListDescriptionFields returns the fields of a watchlist.Description.
 func ListDescriptionFields() (fields []Field) {
-	for _, d := range watchlist.DescriptionDetails {
-		fields = append(fields, Field(d.Key))
-	}
-	return fields
+	return watchlist.Map(watchlist.DescriptionDetails, func(d watchlist.Detail) Field { return Field(d.Key) })
 }

@@ -1,6 +1,7 @@
 package roster
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
@@ -60,9 +61,7 @@ func turnForm(s *sheet.Sheet, opt *Options) *table {
 				"the form may be about several persons: put the headers in one row, and each person in a row below it"}
 			return t
 		default:
-			if person.Line == 0 {
-				person.Line = row.Line
-			}
+			person.Line = cmp.Or(person.Line, row.Line)
 			if person.Notes = append(person.Notes, row.Notes...); len(row.Struck) > 0 {
 				person.Struck = append(person.Struck, len(headers))
 			}

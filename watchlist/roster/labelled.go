@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"vigie/internal/lazyregexp"
+	"vigie/watchlist"
 	"vigie/watchlist/cell"
 )
 
@@ -127,7 +128,7 @@ func (r *Row) readLabelledValue(dates cell.Dates, m []string, lacksBirth bool) {
 	birth, nationality, alias, document, adjective := m[1], m[2], m[3], m[4], m[5]
 	if lacksBirth {
 		births, _, _ := dates.ReadBirths(birth)
-		r.Births = appendMissing(r.Births, births...)
+		r.Births = watchlist.AppendMissing(r.Births, births...)
 	}
 	countries, _ := cell.Countries(nationality)
 	r.addNationalities(countries)

@@ -187,7 +187,7 @@ func (r *Row) absorb(other *Row) {
 	r.Parents.Mother = cmp.Or(r.Parents.Mother, other.Parents.Mother)
 	r.Pictures = slices.Concat(r.Pictures, other.Pictures)
 	r.Hidden = r.Hidden || other.Hidden
-	r.Remarks = appendMissing(r.Remarks, other.Remarks...)
+	r.Remarks = watchlist.AppendMissing(r.Remarks, other.Remarks...)
 	r.Problems = r.adoptFindings(r.Problems, other.Problems)
 	r.Warnings = r.adoptFindings(r.Warnings, other.Warnings)
 	r.Doubts = r.adoptFindings(r.Doubts, other.Doubts)
@@ -198,19 +198,10 @@ func (r *Row) adoptFindings(own, others []Problem) []Problem {
 	for _, p := range others {
 		if p.Code != errNobody.Code {
 			p.Line = r.Line
-			own = appendMissing(own, p)
+			own = watchlist.AppendMissing(own, p)
 		}
 	}
 	return own
-}
-
-func appendMissing[T comparable](list []T, more ...T) []T {
-	for _, value := range more {
-		if !slices.Contains(list, value) {
-			list = append(list, value)
-		}
-	}
-	return list
 }
 
 // addDocument adds a document unless the person has its number from the same issuer, or the document names no issuer.

@@ -119,7 +119,7 @@ func (r *Row) Texts(field Field) (texts []Text) {
 		return texts
 	}
 	for _, further := range r.further {
-		texts = appendMissing(texts, further.Texts(field)...)
+		texts = watchlist.AppendMissing(texts, further.Texts(field)...)
 	}
 	return texts
 }
@@ -167,7 +167,7 @@ func (r *Row) addProblem(column string, err *cell.Error) {
 
 func (r *Row) addWarning(column string, doubt *cell.Error) {
 	if doubt != nil {
-		r.Warnings = appendMissing(r.Warnings, Problem{r.Sheet, r.Line, column, doubt.Code, doubt.Detail})
+		r.Warnings = watchlist.AppendMissing(r.Warnings, Problem{r.Sheet, r.Line, column, doubt.Code, doubt.Detail})
 	}
 }
 
@@ -245,11 +245,7 @@ func (r *Row) readDetails() {
 }
 
 func (r *Row) addNationalities(countries []watchlist.Country) {
-	for _, c := range countries {
-		if !slices.Contains(r.Nationalities, c) {
-			r.Nationalities = append(r.Nationalities, c)
-		}
-	}
+	r.Nationalities = watchlist.AppendMissing(r.Nationalities, countries...)
 }
 
 func (r *Row) readSex() {

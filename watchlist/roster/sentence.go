@@ -181,7 +181,7 @@ var demonymEnding = lazyregexp.New(`(aise?|ien|enne|een|[ie]an|ese|esa?|ense|ian
 
 func (r *Row) addRemark(source Text, remark string) {
 	if source.Value = tidySpaces(remark); source.Value != "" {
-		r.Remarks = appendMissing(r.Remarks, source)
+		r.Remarks = watchlist.AppendMissing(r.Remarks, source)
 	}
 }
 

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"vigie/internal/lazyregexp"
+	"vigie/watchlist"
 	"vigie/watchlist/cell"
 	"vigie/watchlist/sheet"
 )
@@ -188,12 +189,7 @@ func mayBeHeaders(cells []string) bool {
 }
 
 func countFilled(cells []string) (n int) {
-	for _, text := range cells {
-		if text != "" {
-			n++
-		}
-	}
-	return n
+	return watchlist.Count(cells, func(text string) bool { return text != "" })
 }
 
 // footer matches the beginning of a folded line that closes or divides a list. Words that are also surnames, such as
@@ -356,12 +352,7 @@ func (t *table) checkNames(list *List, rows []sheet.Row) error {
 		if !isMainName(c.Field) {
 			return false
 		}
-		filled := 0
-		for _, row := range rows {
-			if !cell.EmptyName(cellAt(row, c.Index-1)) {
-				filled++
-			}
-		}
+		filled := watchlist.Count(rows, func(row sheet.Row) bool { return !cell.EmptyName(cellAt(row, c.Index-1)) })
 		return filled > 0 && 2*filled >= len(rows)
 	}
 	at := slices.IndexFunc(t.columns, givesNames)

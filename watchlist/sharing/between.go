@@ -10,16 +10,8 @@ import (
 // nothing, which is what most countries have. The result has the version of p.
 func (p *Policy) Between() *Policy {
 	out := Policy{Format: p.Format, Version: p.Version, Owner: p.Owner}
-	for _, g := range p.Grants {
-		if g.To.Kind == Authority {
-			out.Grants = append(out.Grants, g)
-		}
-	}
-	for _, c := range p.Caveats {
-		if c.concerns(Authority) {
-			out.Caveats = append(out.Caveats, c)
-		}
-	}
+	out.Grants = watchlist.Filter(p.Grants, func(g Grant) bool { return g.To.Kind == Authority })
+	out.Caveats = watchlist.Filter(p.Caveats, func(c CaveatRule) bool { return c.concerns(Authority) })
 	if len(out.Grants)+len(out.Caveats) == 0 {
 		return nil
 	}

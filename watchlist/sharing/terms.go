@@ -24,10 +24,7 @@ func (t Terms) Equal(other Terms) bool {
 
 // FindTerms returns the terms for a partner.
 func (p *Policy) FindTerms(partner watchlist.Country) Terms {
-	if i := slices.IndexFunc(p.Terms, func(t Terms) bool { return t.Partner == partner }); i >= 0 {
-		return p.Terms[i]
-	}
-	return Terms{}
+	return watchlist.FindOrZero(p.Terms, func(t Terms) bool { return t.Partner == partner })
 }
 
 func (p *Policy) checkTerms() error {

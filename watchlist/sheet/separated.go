@@ -39,8 +39,7 @@ func loadText(file []byte, limits Limits) (*Book, error) {
 			return &Book{Format: "csv", Encoding: encoding, Separator: separator, Sheets: []Sheet{s}}, nil
 		}
 		var row Row
-		var bad *csv.ParseError
-		if errors.As(err, &bad) {
+		if bad, ok := errors.AsType[*csv.ParseError](err); ok {
 			row = readBrokenRow(text[from:rows.InputOffset()], separator, bad)
 		} else {
 			row.Cells = cells

@@ -10,6 +10,7 @@ import (
 
 	"github.com/xuri/excelize/v2"
 
+	"vigie/watchlist"
 	"vigie/watchlist/plaintext"
 )
 
@@ -31,10 +32,7 @@ func WriteXLSX(rows []Row) ([]byte, error) {
 	last, _ := excelize.ColumnNumberToName(width)
 	errs = append(errs, f.SetColStyle(name, "A:"+last, text), f.SetColWidth(name, "A", last, 22))
 	for i, row := range rows {
-		cells := make([]string, len(row.Cells))
-		for j, cell := range row.Cells {
-			cells[j] = plaintext.Neutralise(cell)
-		}
+		cells := watchlist.Map(row.Cells, plaintext.Neutralise)
 		errs = append(errs, f.SetSheetRow(name, fmt.Sprint("A", i+1), &cells))
 		for j, picture := range row.Pictures {
 			size, format, err := image.DecodeConfig(bytes.NewReader(picture))

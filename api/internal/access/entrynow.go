@@ -55,7 +55,7 @@ func (rs *Records) DescribeAlert(
 		out.Action = client.Action(e.Action)
 	}
 	if v.GroupsOf(e).Has(sharing.Photo) {
-		out.Faces = wire.MapOrNil(wire.OrderFaces(e), func(f watchlist.Face) string { return f.ID })
+		out.Faces = watchlist.Map(wire.OrderFaces(e), func(f watchlist.Face) string { return f.ID })
 	}
 	out.Revision = int64(e.Revision)
 	out.Changed = searched != 0 && e.Revision != searched
@@ -84,5 +84,5 @@ func listChanges(c *request.Call, v Visibility, was, e *watchlist.Entry) []clien
 		})
 		return !isDescription && !slices.Contains(fieldsOfLead, f.Field)
 	})
-	return wire.MapOrNil(changes, func(f client.FieldChange) client.FieldChange { return client.FieldChange{Field: f.Field} })
+	return watchlist.Map(changes, func(f client.FieldChange) client.FieldChange { return client.FieldChange{Field: f.Field} })
 }

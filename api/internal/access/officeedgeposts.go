@@ -16,14 +16,12 @@ func EdgePostOut(p region.EdgePostStatus) client.EdgePost {
 		Unconfirmed: p.Unconfirmed, InQuarantine: p.InQuarantine, ListCurrentAt: wire.OptionalTime(p.Contact.CurrentAt),
 		Condition: string(p.Health), HomeAddresses: p.HomeAddresses, MissingAddresses: wire.OptionalList(p.MissingAddresses),
 	}
-	if len(p.Problems) > 0 {
-		out.Problems = new(wire.Map(p.Problems, func(problem region.PostProblem) client.PostProblem {
-			return client.PostProblem{
-				Code: problem.Code, Detail: problem.Detail, Remedy: problem.Advice.English,
-				Title: wire.AdviceOut(problem.Title), Advice: wire.AdviceOut(problem.Advice),
-			}
-		}))
-	}
+	out.Problems = wire.OptionalList(wire.Map(p.Problems, func(problem region.PostProblem) client.PostProblem {
+		return client.PostProblem{
+			Code: problem.Code, Detail: problem.Detail, Remedy: problem.Advice.English,
+			Title: wire.AdviceOut(problem.Title), Advice: wire.AdviceOut(problem.Advice),
+		}
+	}))
 	if len(p.Accounts) > 0 {
 		out.Deciders = &p.Deciders
 	}

@@ -64,14 +64,6 @@ func (k *Known) WarnOfRules() []client.OfficeWarning {
 	return out
 }
 
-// OmitEmpty returns warnings as the answer to a write holds them, which is nil for none.
-func OmitEmpty(warnings []client.OfficeWarning) *[]client.OfficeWarning {
-	if len(warnings) == 0 {
-		return nil
-	}
-	return &warnings
-}
-
 // newWarning words a doubt about a name, and suggests the nearest of the candidates.
 func newWarning(code, name string, candidates []string) client.OfficeWarning {
 	advice := texts.Find("office_warning", code).Fill(name)

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"errors"
 
+	"vigie/node/feed/region"
 	"vigie/watchlist"
 	"vigie/watchlist/sharing"
 )
@@ -108,10 +109,8 @@ func (fl *Filter) NameService(account string) string {
 func (fl *Filter) findService(account string) (string, error) {
 	if name, id := watchlist.SplitAccount(account); name != "" {
 		posts, err := fl.Node.Posts.EdgePosts()
-		for _, p := range posts {
-			if p.Name == name {
-				return watchlist.FindPostAccount(p.Accounts, id).Service, nil
-			}
+		if p, found := watchlist.Find(posts, func(p region.EdgePostStatus) bool { return p.Name == name }); found {
+			return watchlist.FindPostAccount(p.Accounts, id).Service, nil
 		}
 		return "", err
 	}

@@ -118,11 +118,11 @@ func (rs *Records) readSurroundings(c *request.Call, v Visibility, a *watchlist.
 // ListMarks returns the marks of a stop in a case.
 func (rs *Records) ListMarks(c *request.Call, v Visibility, s *casefile.Stop) []client.StopWarning {
 	if s.Record == nil {
-		return wire.MapOrNil(stopview.ListReportedMarks(s.Marks, s.Freed, s.Alert.End.Kind), wire.StopWarningOut)
+		return watchlist.Map(stopview.ListReportedMarks(s.Marks, s.Freed, s.Alert.End.Kind), wire.StopWarningOut)
 	}
 	a := *s.Record
 	lifecycle.NoteLastWord(&a, s.Alert, rs.Now().UnixMilli())
-	return wire.MapOrNil(stopview.ListMarks(&a, rs.readSurroundings(c, v, &a)), wire.StopWarningOut)
+	return watchlist.Map(stopview.ListMarks(&a, rs.readSurroundings(c, v, &a)), wire.StopWarningOut)
 }
 
 // makeLead gathers what a view needs of a lead. e is the version of its entry to show, or nil. After an error the lead lacks a part.

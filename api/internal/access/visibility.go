@@ -72,14 +72,6 @@ func (v Visibility) GroupsOf(e *watchlist.Entry) sharing.Groups {
 	return g
 }
 
-// NarrowFilter narrows a filter to the entries of which at least the given groups are visible.
-func (v Visibility) NarrowFilter(keep func(*watchlist.Entry) bool, least sharing.Groups) func(*watchlist.Entry) bool {
-	if v.rules == nil {
-		return keep
-	}
-	return func(e *watchlist.Entry) bool { return keep(e) && v.GroupsOf(e).Has(least) }
-}
-
 // SeesReport reports whether a reported document is visible.
 func (v Visibility) SeesReport(r *watchlist.ReportedDocument) bool {
 	return v.rules == nil || sharing.DecideReport(v.rules, v.to, r).Shared()
@@ -333,15 +325,12 @@ func (f forecasts) ForEntry(e *watchlist.Entry) watchlist.AlertForecast {
 	return f.forecast(e)
 }
 
-// NarrowFilter limits a filter to the entries that are indistinct, displaced or both, as far as each is asked for.
-func (f forecasts) NarrowFilter(keep func(*watchlist.Entry) bool, indistinct, displaced bool) func(*watchlist.Entry) bool {
+// MakeFilter returns a filter for the entries that are indistinct, displaced or both, as far as each is asked for.
+func (f forecasts) MakeFilter(indistinct, displaced bool) func(*watchlist.Entry) bool {
 	if !indistinct && !displaced {
-		return keep
+		return func(*watchlist.Entry) bool { return true }
 	}
 	return func(e *watchlist.Entry) bool {
-		if !keep(e) {
-			return false
-		}
 		forecast := f.ForEntry(e)
 		return (!indistinct || len(forecast.ToAdd) > 0) && (!displaced || forecast.Displaced)
 	}

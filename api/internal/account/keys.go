@@ -9,7 +9,6 @@ import (
 
 	"vigie/api/client"
 	"vigie/api/gen"
-	"vigie/api/internal/access"
 	"vigie/api/internal/request"
 	"vigie/api/internal/wire"
 	"vigie/node/account"
@@ -48,10 +47,7 @@ func (h *Handler) ListKeys(ctx context.Context, req gen.ListKeysRequestObject) (
 func (h *Handler) CreateKey(ctx context.Context, req gen.CreateKeyRequestObject) (gen.CreateKeyResponseObject, error) {
 	c := request.CallOf(ctx)
 	idem := request.Idempotency{Key: req.Params.IdempotencyKey, Request: req.Body}
-	id, err := h.deriveKeyID(c, idem)
-	if err != nil {
-		return nil, err
-	}
+	id := h.deriveKeyID(c, idem)
 	c.Event.Subject, c.Event.Changes = id, []string{"role=" + string(req.Body.Role)}
 	if req.Body.Templates {
 		c.Event.Changes = append(c.Event.Changes, "templates")
@@ -61,10 +57,7 @@ func (h *Handler) CreateKey(ctx context.Context, req gen.CreateKeyRequestObject)
 		// The idempotency key is long forgotten: it must not replace that key.
 		return nil, request.Fail("exists")
 	}
-	token, err := account.NewAPIKeyToken(watchlist.KeyID(id))
-	if err != nil {
-		return nil, err
-	}
+	token := account.NewAPIKeyToken(watchlist.KeyID(id))
 	service, err := h.normaliseService(req.Body.Authority)
 	if err != nil {
 		return nil, err
@@ -93,7 +86,7 @@ func (h *Handler) CreateKey(ctx context.Context, req gen.CreateKeyRequestObject)
 		return nil, err
 	}
 	out := gen.CreateKey201JSONResponse{Key: keyOut(&k), Index: int64(r.Index), Secret: token.String()}
-	out.OfficeWarnings = access.OmitEmpty(known.WarnOfAccount(k.Role, post, service))
+	out.OfficeWarnings = wire.OptionalList(known.WarnOfAccount(k.Role, post, service))
 	if r.Replayed {
 		// The first answer's secret is gone: only its hash was kept.
 		if err := h.WaitIndex(ctx, r.Index); err != nil {
@@ -143,13 +136,9 @@ func keyOut(k *watchlist.APIKey) client.APIKey {
 }
 
 // deriveKeyID returns the id of a new API key: 16 hexadecimal digits, which are the same for every try of a request.
-func (h *Handler) deriveKeyID(c *request.Call, i request.Idempotency) (string, error) {
-	id, err := h.DeriveID(c, i, "key")
-	if err != nil {
-		return "", err
-	}
-	sum := sha256.Sum256([]byte(id))
-	return hex.EncodeToString(sum[:8]), nil
+func (h *Handler) deriveKeyID(c *request.Call, i request.Idempotency) string {
+	sum := sha256.Sum256([]byte(h.DeriveID(c, i, "key")))
+	return hex.EncodeToString(sum[:8])
 }
 
 func describeKey(makers *account.KeyMakers, k watchlist.APIKey) client.APIKey {
@@ -160,10 +149,7 @@ func describeKey(makers *account.KeyMakers, k watchlist.APIKey) client.APIKey {
 
 // describeKeysLeft returns the keys that go on although their account does not administer any more, or nil.
 func describeKeysLeft(makers *account.KeyMakers, u *watchlist.User) *[]client.APIKey {
-	if left := makers.ListKeysLeft(u); len(left) > 0 {
-		return new(wire.Map(left, func(k watchlist.APIKey) client.APIKey { return describeKey(makers, k) }))
-	}
-	return nil
+	return wire.OptionalList(wire.Map(makers.ListKeysLeft(u), func(k watchlist.APIKey) client.APIKey { return describeKey(makers, k) }))
 }
 
 // revokeKeysOf revokes the keys that end with an administrator's account.

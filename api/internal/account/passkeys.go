@@ -31,10 +31,7 @@ func (h *Handler) CreatePasskeyChallenge(
 		return nil, &request.Error{Code: "too_many_attempts", Retry: wait}
 	}
 	ticket, challenge, err := passkeys.Challenge()
-	if err != nil {
-		return nil, err
-	}
-	return gen.CreatePasskeyChallenge200JSONResponse{Ticket: ticket, Challenge: challenge, Domain: passkeys.Domain()}, nil
+	return gen.CreatePasskeyChallenge200JSONResponse{Ticket: ticket, Challenge: challenge, Domain: passkeys.Domain()}, err
 }
 
 // CreatePasskeySession signs a person in by their passkey.
@@ -145,10 +142,7 @@ func (h *Handler) ListMyPasskeys(ctx context.Context, _ gen.ListMyPasskeysReques
 		return nil, request.Fail("people_only")
 	}
 	list, err := h.Node.Registry.Passkeys(watchlist.UserID(c.Caller.ID))
-	if err != nil {
-		return nil, err
-	}
-	return gen.ListMyPasskeys200JSONResponse(passkeysOut(list)), nil
+	return gen.ListMyPasskeys200JSONResponse(passkeysOut(list)), err
 }
 
 // BeginMyPasskey offers a person who has just proved to be there one passkey more.
@@ -211,10 +205,8 @@ func (h *Handler) AddMyPasskey(ctx context.Context, req gen.AddMyPasskeyRequestO
 	}
 	k.Name, k.CreatedAt = strings.TrimSpace(req.Body.Name), h.Now().UnixMilli()
 	c.Event.Subject, c.Event.Changes = c.Caller.ID, []string{"passkey+" + passkeyHandle(k.ID)}
-	if _, err := h.Propose(ctx, request.Idempotency{}, command.PasskeyPut{User: watchlist.UserID(c.Caller.ID), Passkey: k}); err != nil {
-		return nil, err
-	}
-	return gen.AddMyPasskey201JSONResponse(passkeyOut(&k)), nil
+	_, err = h.Propose(ctx, request.Idempotency{}, command.PasskeyPut{User: watchlist.UserID(c.Caller.ID), Passkey: k})
+	return gen.AddMyPasskey201JSONResponse(passkeyOut(&k)), err
 }
 
 // RemoveMyPasskey removes one of a person's own passkeys.
@@ -236,10 +228,7 @@ func (h *Handler) ListUserPasskeys(ctx context.Context, req gen.ListUserPasskeys
 		return nil, err
 	}
 	list, err := h.Node.Registry.Passkeys(watchlist.UserID(req.User))
-	if err != nil {
-		return nil, err
-	}
-	return gen.ListUserPasskeys200JSONResponse(passkeysOut(list)), nil
+	return gen.ListUserPasskeys200JSONResponse(passkeysOut(list)), err
 }
 
 // RemoveUserPasskey removes a passkey that was lost, with all that it may have opened.
@@ -254,10 +243,7 @@ func (h *Handler) RemoveUserPasskey(
 	if _, err := h.Propose(ctx, request.Idempotency{}, command.SessionDrop{User: watchlist.UserID(req.User)}); err != nil {
 		return nil, err
 	}
-	if dropped != nil {
-		return nil, dropped
-	}
-	return gen.RemoveUserPasskey204Response{}, nil
+	return gen.RemoveUserPasskey204Response{}, dropped
 }
 
 func (h *Handler) dropPasskey(ctx context.Context, user watchlist.UserID, handle string) error {

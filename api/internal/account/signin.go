@@ -97,10 +97,7 @@ func (h *Handler) startSession(ctx context.Context, u *signedInUser) (client.Ses
 	if u.Unconfirmed {
 		return client.Session{}, &request.Error{Code: "access_unconfirmed", Advice: wire.AdviceOut(texts.Get("access.access_unconfirmed"))}
 	}
-	token, err := account.NewSessionToken()
-	if err != nil {
-		return client.Session{}, err
-	}
+	token := account.NewSessionToken()
 	now := h.Now()
 	ends := now.Add(account.SessionLife)
 	session := watchlist.Session{TokenHash: token.Hash(), User: u.ID, CreatedAt: now.UnixMilli(), ExpiresAt: ends.UnixMilli()}

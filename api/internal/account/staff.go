@@ -7,6 +7,7 @@ import (
 	"vigie/api/client"
 	"vigie/api/internal/access"
 	"vigie/api/internal/request"
+	"vigie/api/internal/wire"
 	"vigie/watchlist"
 )
 
@@ -14,7 +15,7 @@ import (
 func describeUser(known *access.Known, u *watchlist.User) client.User {
 	out := userOut(u)
 	out.EdgePost = known.FindEdgePost(u)
-	out.PostWarnings = access.OmitEmpty(known.WarnOfPosts(u))
+	out.PostWarnings = wire.OptionalList(known.WarnOfPosts(u))
 	return out
 }
 

@@ -136,11 +136,7 @@ func (h staffImporter) writeStaff(ctx context.Context, changes []account.StaffCh
 func (h staffImporter) writeStaffChange(ctx context.Context, change *account.StaffChange) (password string, err error) {
 	u, isNew := &change.After, change.Before.ID == ""
 	if isNew {
-		id, err := h.NewID()
-		if err != nil {
-			return "", err
-		}
-		u.ID, u.CreatedAt = watchlist.UserID(id), h.Now().UnixMilli()
+		u.ID, u.CreatedAt = watchlist.UserID(h.NewID()), h.Now().UnixMilli()
 	}
 	if change.NeedsPassword {
 		if password, u.PasswordHash, err = account.DrawHashedPassword(); err != nil {

@@ -1,6 +1,7 @@
 package account
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
 	"slices"
@@ -9,7 +10,6 @@ import (
 
 	"vigie/api/client"
 	"vigie/api/gen"
-	"vigie/api/internal/access"
 	"vigie/api/internal/request"
 	"vigie/api/internal/wire"
 	"vigie/node/account"
@@ -31,7 +31,6 @@ func (h *Handler) ListUsers(ctx context.Context, req gen.ListUsersRequestObject)
 	if err != nil {
 		return nil, err
 	}
-	users = slices.Clone(users)
 	slices.SortFunc(users, func(a, b watchlist.User) int { return strings.Compare(a.Login, b.Login) })
 	out := gen.ListUsers200JSONResponse{Items: make([]client.User, len(users))}
 	for i := range users {
@@ -63,10 +62,7 @@ func (h *Handler) CreateUser(ctx context.Context, req gen.CreateUserRequestObjec
 	// The request is remembered without the password: a fast hash of one must not lie in the replicated state.
 	in.Password = ""
 	idem := request.Idempotency{Key: req.Params.IdempotencyKey, Request: in}
-	id, err := h.DeriveID(c, idem, "user")
-	if err != nil {
-		return nil, err
-	}
+	id := h.DeriveID(c, idem, "user")
 	c.Event.Subject, c.Event.Changes = id, []string{"role=" + string(in.Role)}
 	service, err := h.normaliseService(in.Authority)
 	if err != nil {
@@ -97,7 +93,7 @@ func (h *Handler) CreateUser(ctx context.Context, req gen.CreateUserRequestObjec
 		return nil, err
 	}
 	c.Headers["Location"] = "/v1/users/" + string(u.ID)
-	warnings := access.OmitEmpty(known.WarnOfAccount(u.Role, u.Post, u.Authority))
+	warnings := wire.OptionalList(known.WarnOfAccount(u.Role, u.Post, u.Authority))
 	written := h.describeWrittenUser(ctx, &u, r.Index)
 	return gen.CreateUser201JSONResponse{User: written, Index: int64(r.Index), OfficeWarnings: warnings}, nil
 }
@@ -173,7 +169,7 @@ func (h *Handler) UpdateUser(ctx context.Context, req gen.UpdateUserRequestObjec
 	if err != nil || c.IsPreview {
 		return nil, err
 	}
-	warnings := access.OmitEmpty(known.WarnOfAccount(watchlist.Role(in.Role), decodePatchText(in.Post), service))
+	warnings := wire.OptionalList(known.WarnOfAccount(watchlist.Role(in.Role), decodePatchText(in.Post), service))
 	written := h.describeWrittenUser(ctx, &u, r.Index)
 	makers, err := h.Node.Sessions.ReadKeyMakers()
 	if err != nil {
@@ -306,9 +302,7 @@ func patchUser(u *watchlist.User, in *client.UserPatch, hash string) {
 	if hash != "" {
 		u.PasswordHash, u.MustChange = hash, true
 	}
-	if in.Role != "" {
-		u.Role = watchlist.Role(in.Role)
-	}
+	u.Role = cmp.Or(watchlist.Role(in.Role), u.Role)
 	if in.Post != nil {
 		u.Post = decodePatchText(in.Post)
 	}

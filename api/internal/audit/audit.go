@@ -66,7 +66,7 @@ func auditOut(e watchlist.AuditEvent) client.AuditEvent {
 		LeadOutcome: client.LeadOutcome(e.LeadOutcome), Decision: wire.LeadDecisionOut(e.Decision),
 		Recipient: e.Recipient, Subject: e.Subject, Changes: e.Changes, Address: e.Address,
 		Reports: wire.CastAll[string](e.Reports), Suppressed: wire.CastAll[string](e.Suppressed),
-		Authority: e.Authority, Limited: wire.MapOrNil(e.Limited, func(l watchlist.Limited) client.LimitedView {
+		Authority: e.Authority, Limited: watchlist.Map(e.Limited, func(l watchlist.Limited) client.LimitedView {
 			return client.LimitedView{EntryId: string(l.Entry), Groups: l.Groups}
 		}),
 	}

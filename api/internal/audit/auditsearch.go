@@ -66,9 +66,7 @@ func (h *Handler) SearchAudit(ctx context.Context, req gen.SearchAuditRequestObj
 	}
 	h.nameActors(out.Items)
 	out.People = summariseTrail(&trail)
-	for _, g := range trail.Gaps {
-		out.Gaps = append(out.Gaps, client.AuditGap{Node: g.Node, Reason: g.Reason, Since: wire.OptionalTime(g.Since)})
-	}
+	out.Gaps = wire.Map(trail.Gaps, gapOut)
 	out.Nodes = append(out.Nodes, trail.Nodes...)
 	out.NextUntil = wire.OptionalTime(trail.NextUntil)
 	if in.Names {
@@ -139,9 +137,7 @@ func (h *Handler) offerEntries(ctx context.Context, sought string, wantsNames bo
 			return offered, true, nil
 		}
 		c.Event.Entries = append(c.Event.Entries, id)
-		if !slices.Contains(persons, e.PersonID()) {
-			persons = append(persons, e.PersonID())
-		}
+		persons = watchlist.AppendMissing(persons, e.PersonID())
 		one := client.AuditedEntry{
 			Id: string(id), Origin: wire.OriginOut(e.Origin), Issued: wire.TimeAt(e.Issued),
 			Status: client.EntryStatus(e.EffectiveStatus(h.Now().UnixMilli())), Person: slices.Index(persons, e.PersonID()) + 1,

@@ -54,9 +54,7 @@ func (h *Handler) openCase(ctx context.Context, i request.Idempotency, in watchl
 		return out, request.FailWithAdvice("people_only")
 	}
 	step := watchlist.CaseStep{Act: watchlist.CaseNote, Text: text}
-	if step.ID, err = h.DeriveID(c, i, "case"); err != nil {
-		return out, err
-	}
+	step.ID = h.DeriveID(c, i, "case")
 	in.Steps = []watchlist.CaseStep{step}
 	r, err := h.Propose(ctx, i, command.CaseOpen{Case: in})
 	if err != nil {
@@ -86,9 +84,7 @@ func (h *Handler) addStep(
 	if !in.Due.IsZero() {
 		step.Due = in.Due.UnixMilli()
 	}
-	if step.ID, err = h.DeriveID(c, i, "step"); err != nil {
-		return out, err
-	}
+	step.ID = h.DeriveID(c, i, "step")
 	r, err := h.Propose(ctx, i, command.CaseAdd{ID: watchlist.CaseID(id), Step: step})
 	if refused := (*request.Error)(nil); errors.As(err, &refused) && refused.Code == "same_person" {
 		refused.Detail = "The incident is about what your own account did: another administrator must call it harmless, or close it."
@@ -184,7 +180,7 @@ func caseOut(c *watchlist.Case, now int64) client.Case {
 				return client.ProbeName{Full: n.Full, Surname: n.Surname, Given: n.Given, Script: client.Script(n.Script)}
 			}),
 			Contact: p.Contact, Proof: p.Proof,
-			Documents: wire.MapOrNil(p.Documents, func(d watchlist.Document) client.ProbeDocument {
+			Documents: watchlist.Map(p.Documents, func(d watchlist.Document) client.ProbeDocument {
 				return client.ProbeDocument{Type: client.DocumentType(d.Type), Number: d.Number, Issuer: string(d.Issuer)}
 			}),
 		}

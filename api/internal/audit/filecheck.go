@@ -6,7 +6,7 @@ import (
 	"vigie/api/client"
 	"vigie/api/gen"
 	"vigie/api/internal/request"
-	"vigie/api/internal/wire"
+	"vigie/watchlist"
 )
 
 // CheckCourtFile says whether a file for a court is intact, and who signed it. Its audit event holds nothing of the file.
@@ -23,8 +23,6 @@ func (h *Handler) CheckCourtFile(ctx context.Context, req gen.CheckCourtFileRequ
 		Own: found.IsOwn, Fingerprint: found.Fingerprint, Extract: found.IsExtract, Country: found.Country, Authority: found.Authority,
 		Node: found.Node, MadeBy: found.MadeBy, MadeAt: found.MadeAt, Recipient: found.Recipient,
 	}
-	for _, g := range found.Gaps {
-		out.Gaps = append(out.Gaps, client.AuditGap{Node: g.Node, Reason: g.Reason, Since: wire.OptionalTime(g.Since)})
-	}
+	out.Gaps = watchlist.Map(found.Gaps, gapOut)
 	return out, nil
 }

@@ -4,7 +4,11 @@ import (
 	"net/url"
 	"strings"
 
+	"vigie/api/client"
 	"vigie/api/internal/request"
+	"vigie/api/internal/wire"
+	"vigie/node/stop/dossier"
+	"vigie/watchlist"
 )
 
 // announceGaps tells the caller and the audit log what a file for a court lacks.
@@ -13,11 +17,12 @@ func (h *Handler) announceGaps(c *request.Call, file []byte) error {
 	if err != nil || len(gaps) == 0 {
 		return err
 	}
-	pairs := make([]string, len(gaps))
-	for i, g := range gaps {
-		pairs[i] = g.Reason + "=" + url.QueryEscape(g.Node)
-	}
+	pairs := watchlist.Map(gaps, func(g dossier.TrailGap) string { return g.Reason + "=" + url.QueryEscape(g.Node) })
 	c.Headers["X-Vigie-Incomplete"] = strings.Join(pairs, "&")
 	c.Event.Changes = append(c.Event.Changes, "incomplete")
 	return nil
+}
+
+func gapOut(g dossier.TrailGap) client.AuditGap {
+	return client.AuditGap{Node: g.Node, Reason: g.Reason, Since: wire.OptionalTime(g.Since)}
 }

@@ -3,6 +3,7 @@ package audit
 import (
 	"cmp"
 	"context"
+	"maps"
 	"slices"
 	"time"
 
@@ -56,17 +57,14 @@ func (h *Handler) GetStatistics(ctx context.Context, req gen.GetStatisticsReques
 		switch {
 		case month != "" && t.Month != month:
 		case t.Service == everyOffice:
-			out.Rows = append(out.Rows, rowOut(&t, now, exact))
+			out.Rows = append(out.Rows, rowOut(t, now, exact))
 		default:
-			row := rowOut(&t, now, exact)
+			row := rowOut(t, now, exact)
 			row.Service = t.Service
 			out.ByService = append(out.ByService, row)
 		}
 	}
-	names := map[watchlist.NodeID]string{}
-	for _, m := range h.Node.Cluster.Status().Members {
-		names[m.ID] = m.Name
-	}
+	names := h.Node.Cluster.Status().MapNames()
 	for _, n := range counted {
 		row := client.CountedNode{Id: string(n.Node), Name: cmp.Or(n.Post, names[n.Node]), Complete: n.Now, EdgePost: n.Post != ""}
 		if !n.Now {
@@ -93,7 +91,7 @@ type periodSum struct {
 
 // sumTallies adds up searches and verdicts from the period since on, per period, post and service, and over all posts and all
 // services. The first digits characters of a month name its period.
-func (h *Handler) sumTallies(searches []watchlist.Tally, since string, digits int) ([]periodSum, error) {
+func (h *Handler) sumTallies(searches []watchlist.Tally, since string, digits int) ([]*periodSum, error) {
 	type place struct{ period, post, service string }
 	sums := map[place]*periodSum{}
 	posts, services := postNames{}, postNames{}
@@ -149,11 +147,7 @@ func (h *Handler) sumTallies(searches []watchlist.Tally, since string, digits in
 	for _, s := range stops {
 		add(watchlist.Tally{Month: watchlist.MonthOf(s.at), Post: s.post, Service: s.service}, s)
 	}
-	out := make([]periodSum, 0, len(sums))
-	for _, t := range sums {
-		out = append(out, *t)
-	}
-	slices.SortFunc(out, func(a, b periodSum) int {
+	out := slices.SortedFunc(maps.Values(sums), func(a, b *periodSum) int {
 		return cmp.Or(cmp.Compare(a.Month, b.Month), cmp.Compare(a.Post, b.Post), cmp.Compare(a.Service, b.Service))
 	})
 	return out, nil

@@ -27,10 +27,7 @@ func (h *Handler) GetToday(ctx context.Context, _ gen.GetTodayRequestObject) (ge
 	now, status, home := h.Now().UTC(), h.Node.Cluster.Status(), h.Node.Cluster.Replica.FSM.Home()
 	day := &dayCounts{since: now.Truncate(time.Hour).Add(-(dayHours - 1) * time.Hour), posts: map[string]*postCounts{}, names: postNames{}}
 	out := client.Today{Since: day.since, CountedAt: now, Posts: []client.PostActivity{}}
-	members := map[watchlist.NodeID]string{}
-	for _, m := range status.Members {
-		members[m.ID] = m.Name
-	}
+	members := status.MapNames()
 	var err error
 	if out.Missing, err = h.addSearches(ctx, day, members); err != nil {
 		return nil, err
@@ -252,6 +249,5 @@ func omitUnknown(n uint64, complete bool) *int64 {
 	if n == 0 && !complete {
 		return nil
 	}
-	count := int64(n)
-	return &count
+	return new(int64(n))
 }

@@ -33,7 +33,8 @@ func (h *Handler) ExportPartnerFeed(
 	stop := context.AfterFunc(ctx, func() { _ = r.CloseWithError(ctx.Err()) }) // always nil
 	go func() {
 		defer stop()
-		err := h.writeFile(ctx, req, func(x watchlist.CourierContents) { contents = &x }, w)
+		order := watchlist.CourierOrder{From: uint64(req.Params.From), LostAfter: uint64(req.Params.LostAfter), IsFirst: req.Params.First}
+		err := h.Node.Partners.WriteFile(ctx, watchlist.Country(req.Country), order, func(x watchlist.CourierContents) { contents = &x }, w)
 		_ = w.CloseWithError(err) // always nil
 	}()
 	b := bufio.NewReader(r)
@@ -45,14 +46,6 @@ func (h *Handler) ExportPartnerFeed(
 		err = announceContents(c, contents)
 	}
 	return gen.ExportPartnerFeed200ApplicationoctetStreamResponse{Body: b}, err
-}
-
-func (h *Handler) writeFile(
-	ctx context.Context, req gen.ExportPartnerFeedRequestObject, announce func(watchlist.CourierContents), w io.Writer,
-) error {
-	to := watchlist.Country(req.Country)
-	order := watchlist.CourierOrder{From: uint64(req.Params.From), LostAfter: uint64(req.Params.LostAfter), IsFirst: req.Params.First}
-	return h.Node.Partners.WriteFile(ctx, to, order, announce, w)
 }
 
 // announceContents tells the caller and the audit log what a courier's file holds.

@@ -34,9 +34,7 @@ func (h *Handler) DecideOnPartnerItem(
 	if err != nil {
 		return nil, err
 	}
-	if i := slices.IndexFunc(records, func(a watchlist.Adjudication) bool { return a.Compared != nil }); i >= 0 {
-		decide.Record = records[i].ID
-	}
+	decide.Record = watchlist.FindOrZero(records, func(a watchlist.Adjudication) bool { return a.Compared != nil }).ID
 	r, err := h.Propose(ctx, request.NewIdempotency(req.Params.IdempotencyKey, "", in), decide)
 	if err != nil {
 		return nil, err
@@ -158,9 +156,9 @@ func (h *Handler) describeItem(c *request.Call, item *client.PartnerItem) error 
 	if sent.Entry != nil && v.GroupsOf(sent.Entry) != 0 {
 		e := sharing.Part(sent.Entry, v.GroupsOf(sent.Entry))
 		item.Action, item.Offence, item.Contact = client.Action(e.Action), e.Offence, e.Contact
-		item.Names = wire.MapOrNil(e.Names, func(n watchlist.Name) string { return n.Full })
-		item.Births = wire.MapOrNil(e.Births, wire.BirthOut)
-		item.Documents = wire.MapOrNil(e.Documents, func(d watchlist.Document) string { return d.Number })
+		item.Names = watchlist.Map(e.Names, func(n watchlist.Name) string { return n.Full })
+		item.Births = watchlist.Map(e.Births, wire.BirthOut)
+		item.Documents = watchlist.Map(e.Documents, func(d watchlist.Document) string { return d.Number })
 	}
 	return nil
 }

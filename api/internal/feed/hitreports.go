@@ -97,7 +97,7 @@ func hitReportOut(hit watchlist.HitReport, own watchlist.Country, now int64) cli
 	out.CallsOwner, out.HadCustody = hit.Stop.CallsOwner, hit.Stop.HadCustody
 	stop := casefile.DescribeReport(&hit, lifecycle.Alert{}, nil, now)
 	out.Object = client.ObjectKind(stop.Object)
-	out.Warnings = wire.MapOrNil(stopview.ListReportedMarks(stop.Marks, stop.Freed, ""), wire.StopWarningOut)
+	out.Warnings = watchlist.Map(stopview.ListReportedMarks(stop.Marks, stop.Freed, ""), wire.StopWarningOut)
 	out.AnsweredAt = wire.OptionalTime(hit.AnsweredAt)
 	return out
 }

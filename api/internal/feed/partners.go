@@ -274,7 +274,7 @@ func (h *Handler) describePartners(ctx context.Context, all ...region.PartnerSta
 		held, _ := h.findReceivedList(p.Card.Country)
 		searches.Go(func() error {
 			found, err := h.Node.Partners.Obstacles(ctx, p, held)
-			out[i].Obstacles = wire.MapOrNil(found, obstacleOut)
+			out[i].Obstacles = watchlist.Map(found, obstacleOut)
 			return err
 		})
 	}
@@ -292,11 +292,7 @@ func obstacleOut(o region.PartnerObstacle) client.PartnerObstacle {
 // findReceivedList returns the state of the list that is received from a partner.
 func (h *Handler) findReceivedList(origin watchlist.Country) (l watchlist.PartnerList, ok bool) {
 	all := h.Node.Upstream.PartnerLists()
-	i := slices.IndexFunc(all, func(l watchlist.PartnerList) bool { return l.Origin == origin })
-	if i < 0 {
-		return l, false
-	}
-	return all[i], true
+	return watchlist.Find(all, func(l watchlist.PartnerList) bool { return l.Origin == origin })
 }
 
 // heldOut returns the zero value, which answers leave out, if nothing was held.

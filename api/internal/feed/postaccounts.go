@@ -7,6 +7,7 @@ import (
 	"vigie/api/client"
 	"vigie/api/gen"
 	"vigie/api/internal/request"
+	"vigie/api/internal/wire"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 )
@@ -33,8 +34,5 @@ func postAccountsOut(p *watchlist.EdgePost) *[]client.PostAccount {
 			Disabled: a.Disabled || a.Left, Staff: a.Staff, NotHeard: p.HasNotHeard(a), Renewed: a.Renewed,
 		})
 	}
-	if out == nil {
-		return nil
-	}
-	return &out
+	return wire.OptionalList(out)
 }

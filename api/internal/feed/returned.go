@@ -9,12 +9,13 @@ import (
 	"vigie/api/internal/wire"
 	"vigie/cluster/registry"
 	"vigie/node/feed/region"
+	"vigie/watchlist"
 	"vigie/watchlist/command"
 )
 
 func (h *Handler) listUnsettled() ([]client.UnsettledRecipient, error) {
 	all, err := h.Node.Partners.Unsettled()
-	return wire.MapOrNil(all, func(f registry.Feed) client.UnsettledRecipient {
+	return watchlist.Map(all, func(f registry.Feed) client.UnsettledRecipient {
 		return client.UnsettledRecipient{
 			Recipient: f.ID.To(), Cause: f.Unsettled(), HeldBack: f.IsHeldBack(), LostAfter: int64(f.Fork.Size),
 			Unread: wire.CastAll[string](region.ListUnread(&f)),

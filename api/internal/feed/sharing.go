@@ -8,7 +8,6 @@ import (
 
 	"vigie/api/client"
 	"vigie/api/gen"
-	"vigie/api/internal/access"
 	"vigie/api/internal/request"
 	"vigie/api/internal/wire"
 	"vigie/node/feed/region"
@@ -94,7 +93,7 @@ func (h *Handler) SetSharingPolicy(ctx context.Context, req gen.SetSharingPolicy
 	}
 	out := gen.SetSharingPolicy200JSONResponse(wire.WrittenOut(finishScreening(ctx, h.Env, r)))
 	if known, err := h.Offices.Read(); err == nil { // The policy is in force even if its names can't be checked.
-		out.OfficeWarnings = access.OmitEmpty(known.WarnOfRules())
+		out.OfficeWarnings = wire.OptionalList(known.WarnOfRules())
 	}
 	return out, nil
 }
@@ -265,7 +264,7 @@ func (h *Handler) ListEntryHolders(ctx context.Context, req gen.ListEntryHolders
 		return out, nil
 	}
 	holding, err := h.Node.Posts.ListHolding(string(id))
-	out.EdgePosts = wire.MapOrNil(holding, func(p region.PostHolder) client.PostHolder { return client.PostHolder(p) })
+	out.EdgePosts = watchlist.Map(holding, func(p region.PostHolder) client.PostHolder { return client.PostHolder(p) })
 	return out, err
 }
 

@@ -16,10 +16,7 @@ import (
 
 // termsOut returns nil for none, so that a policy without terms reads as it does for earlier clients.
 func termsOut(terms []sharing.Terms) *[]client.PartnerTerms {
-	if len(terms) == 0 {
-		return nil
-	}
-	return new(wire.Map(terms, func(t sharing.Terms) client.PartnerTerms {
+	return wire.OptionalList(wire.Map(terms, func(t sharing.Terms) client.PartnerTerms {
 		return client.PartnerTerms{
 			Partner: string(t.Partner), AskFirst: wire.CastAll[client.Action](t.AsksFirst), Bureau: t.Bureau, Paused: t.Paused,
 		}
@@ -44,7 +41,7 @@ func (h *Handler) takeTerms(ctx context.Context, p *sharing.Policy, in *client.S
 	}
 	p.Terms, p.Limits = old.Policy.Terms, old.Policy.Limits
 	if in.Terms != nil {
-		p.Terms = wire.MapOrNil(*in.Terms, termsIn)
+		p.Terms = watchlist.Map(*in.Terms, termsIn)
 	}
 	if in.Custody != nil {
 		p.Limits = watchlist.CustodyLimits{WaitMinutes: uint32(in.Custody.WaitMinutes), HoldMinutes: uint32(in.Custody.HoldMinutes)}

@@ -233,8 +233,7 @@ func refuseIdleUndo(report client.UndoReport) error {
 // resolveID returns the id that a line came with, or draws one if it is "". It refuses an id of another country.
 func resolveID(env *request.Env, given string, origin watchlist.Origin) (watchlist.EntryID, error) {
 	if given == "" {
-		id, err := env.NewID()
-		return watchlist.NewEntryID(origin.Country, id), err
+		return watchlist.NewEntryID(origin.Country, env.NewID()), nil
 	}
 	if watchlist.EntryID(given).Origin() != origin.Country {
 		return "", request.FailField("foreign_origin", "/id", "foreign_origin", "the id must begin with this cluster's country")

@@ -58,7 +58,7 @@ func (h *Reader) readChanges(ctx context.Context, p *client.ListEntriesParams) (
 	if page.cursor, err = h.parseChangeCursor(p.Since, page.owner, page.now); err != nil {
 		return nil, err
 	}
-	if err := page.addEntries(ctx); err != nil {
+	if err := page.addEntries(); err != nil {
 		return nil, err
 	}
 	if !page.out.More { // A reader knows an entry before its hits.
@@ -79,7 +79,7 @@ func (h *Reader) readState(ctx context.Context) (now listState, err error) {
 }
 
 // listChanged returns, in order, the ids of all owners' entries that the reader may not have as they are.
-func (p *changePage) listChanged(ctx context.Context) ([]watchlist.EntryID, error) {
+func (p *changePage) listChanged() ([]watchlist.EntryID, error) {
 	from, to := p.cursor.From, p.cursor.To
 	rows := p.Node.Listing.ListRows(listing.ByEnd)
 	var ids []watchlist.EntryID
@@ -107,9 +107,9 @@ func (p *changePage) listChanged(ctx context.Context) ([]watchlist.EntryID, erro
 	return slices.Compact(ids), nil
 }
 
-func (p *changePage) addEntries(ctx context.Context) error {
+func (p *changePage) addEntries() error {
 	p.cursor.To = cmp.Or(p.cursor.To, p.now)
-	ids, err := p.listChanged(ctx)
+	ids, err := p.listChanged()
 	if err != nil {
 		return err
 	}

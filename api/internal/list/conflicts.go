@@ -5,7 +5,6 @@ import (
 
 	"vigie/api/client"
 	"vigie/api/internal/request"
-	"vigie/api/internal/wire"
 	"vigie/watchlist"
 	"vigie/watchlist/stop/lifecycle"
 )
@@ -42,7 +41,7 @@ func (h *Editor) checkConflicts(c *request.Call, e *watchlist.Entry, others ...*
 	if c.RefusesConflicts && len(conflicts) > 0 {
 		return nil, conflicts
 	}
-	return wire.MapOrNil(conflicts, func(f watchlist.FieldError) client.Warning {
+	return watchlist.Map(conflicts, func(f watchlist.FieldError) client.Warning {
 		return client.Warning{Pointer: f.Pointer, Code: f.Code, Detail: f.Detail}
 	}), nil
 }

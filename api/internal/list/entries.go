@@ -105,16 +105,14 @@ func (h *Reader) GetEntry(ctx context.Context, req gen.GetEntryRequestObject) (g
 	f := access.NewForecasts(h.Node.Matcher, v, h.Now()).ForEntry(e)
 	out.Limited, out.Alerts, out.Displaced = limited, client.AlertCondition(f.When), f.Displaced
 	out.ReliesOnWord, out.AsNamesake, out.ByFace = f.ReliesOnWord, f.AsNamesake, string(f.ByFace)
-	out.ToAdd = wire.MapOrNil(f.ToAdd, wire.SettleOut)
+	out.ToAdd = watchlist.Map(f.ToAdd, wire.SettleOut)
 	if v.GroupsOf(e).Has(sharing.Identity) {
 		if out.OtherWarrants, err = h.Warrants.listOthers(c, e); err != nil {
 			return nil, err
 		}
 	}
-	if out.Disclosed, err = h.listDisclosed(e, v.GroupsOf(e)); err != nil {
-		return nil, err
-	}
-	return gen.GetEntry200JSONResponse(out), nil
+	out.Disclosed, err = h.listDisclosed(e, v.GroupsOf(e))
+	return gen.GetEntry200JSONResponse(out), err
 }
 
 // listDisclosed converts what the owner of a partner's entry has disclosed, as far as the reader may see those fields.

@@ -38,10 +38,7 @@ func (h *Editor) CreateEntry(ctx context.Context, req gen.CreateEntryRequestObje
 	c.KeepsPictures, c.RefusesConflicts = req.Params.XKeepPictures, req.Params.XRefuseConflicts
 	idem := request.Idempotency{Key: req.Params.IdempotencyKey, Request: req.Body}
 	origin := h.Access.Owner(c)
-	id, err := h.NewID()
-	if err != nil {
-		return nil, err
-	}
+	id := h.NewID()
 	c.Event.Reason = req.Body.Reason
 	e := &watchlist.Entry{ID: watchlist.NewEntryID(origin.Country, id), Origin: origin, Status: watchlist.StatusActive}
 	if err := h.fillEntry(ctx, e, req.Body, idem, h.Node.Blobs.Put); err != nil {

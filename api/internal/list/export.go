@@ -163,13 +163,9 @@ func (w deadlineWriter) Write(p []byte) (int, error) {
 
 // announceExport has the cluster note an export, so that every node shows it. Without a majority there is no export.
 func (h *Reader) announceExport(ctx context.Context, in *client.ListExport, entries int) error {
-	id, err := h.NewID()
-	if err != nil {
-		return err
-	}
 	who := request.CallOf(ctx).Caller
-	_, err = h.Propose(ctx, request.Idempotency{}, command.CaseOpen{Case: watchlist.Case{
-		ID: watchlist.CaseID("E-" + id), Kind: watchlist.CaseExport,
+	_, err := h.Propose(ctx, request.Idempotency{}, command.CaseOpen{Case: watchlist.Case{
+		ID: watchlist.CaseID("E-" + h.NewID()), Kind: watchlist.CaseExport,
 		Export: &watchlist.ExportNotice{
 			By: cmp.Or(who.Name, who.ID), Authority: who.Authority, Reason: in.Reason, Format: string(in.Format), Entries: entries,
 			Photos: in.Photos, Encrypted: len(in.EncryptTo) > 0,

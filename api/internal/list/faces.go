@@ -26,10 +26,7 @@ type photoStore func(ctx context.Context, photo []byte) (watchlist.BlobID, error
 func (h *Editor) makeFace(
 	ctx context.Context, in *client.FaceInput, idem request.Idempotency, what, pointer string, others []watchlist.Face, keep photoStore,
 ) (watchlist.Face, error) {
-	id, err := h.DeriveID(request.CallOf(ctx), idem, "face "+what)
-	if err != nil {
-		return watchlist.Face{}, err
-	}
+	id := h.DeriveID(request.CallOf(ctx), idem, "face "+what)
 	return h.encodeFace(ctx, in, id, pointer, others, keep)
 }
 
@@ -340,9 +337,7 @@ func (h *Editor) makeUprightFace(ctx context.Context, old watchlist.Face) (face 
 	}
 	sample := found.Sample
 	face = watchlist.Face{Template: watchlist.EncodeTemplate(sample.Template), Model: sample.Model, Quality: sample.Quality}
-	if face.ID, err = h.DeriveID(request.CallOf(ctx), request.Idempotency{}, "face"); err != nil {
-		return face, err
-	}
+	face.ID = h.DeriveID(request.CallOf(ctx), request.Idempotency{}, "face")
 	face.Photo, err = h.Node.Blobs.Put(ctx, found.Upright)
 	return face, err
 }

@@ -144,9 +144,7 @@ func (w *lineWriter) buildEntry(ctx context.Context, line *client.ImportLine, t 
 			in.Faces = nil
 		}
 	}
-	if err := w.Editor.Warrants.restoreLink(c, e, line); err != nil {
-		return built, err
-	}
+	w.Editor.Warrants.restoreLink(c, e, line)
 	if err := w.Editor.linkAndCheck(c, e, in); err != nil {
 		return built, err
 	}

@@ -80,12 +80,7 @@ func (h *Reader) findOwnPortraits(c *request.Call, ids []client.EntryId) ([]*wat
 
 // firstPhoto returns the photo of an entry that is shown first, or "" if it has templates only.
 func firstPhoto(e *watchlist.Entry) watchlist.BlobID {
-	for _, face := range wire.OrderFaces(e) {
-		if face.Photo != "" {
-			return face.Photo
-		}
-	}
-	return ""
+	return watchlist.FindOrZero(wire.OrderFaces(e), func(face watchlist.Face) bool { return face.Photo != "" }).Photo
 }
 
 // readFirstPhoto prefers an edge post's small copy, which costs its link nothing.

@@ -49,10 +49,7 @@ func (h *Editor) CreateProvisional(
 	}
 	origin := h.Access.Owner(c)
 	idem := request.Idempotency{Key: req.Params.IdempotencyKey, Request: req.Body}
-	u, err := h.DeriveID(c, idem, "entry")
-	if err != nil {
-		return nil, err
-	}
+	u := h.DeriveID(c, idem, "entry")
 	now := h.Now().UnixMilli()
 	e := &watchlist.Entry{
 		ID: watchlist.NewEntryID(origin.Country, u), Origin: origin, Status: watchlist.StatusActive, CreatedAt: now, UpdatedAt: now,

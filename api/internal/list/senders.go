@@ -5,9 +5,7 @@ import (
 	"slices"
 
 	"vigie/api/client"
-	"vigie/api/internal/access"
 	"vigie/api/internal/request"
-	"vigie/api/internal/wire"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 	"vigie/watchlist/list/edition"
@@ -16,7 +14,6 @@ import (
 // Senders keeps the batches of the services apart, and remembers what they have sent.
 type Senders struct {
 	*request.Env
-	Access *access.Filter
 }
 
 // resolveBatch returns the stored id of the caller's batch of a name; see list.Imports.ResolveBatch.
@@ -96,13 +93,13 @@ func warnOfResent(damaged, replaced, kept []string) []client.Warning {
 // warnOfEntered is warnOfResent for the first line about an item that a person has made.
 func warnOfEntered(damaged, kept []string) []client.Warning {
 	const detail = "a person has entered this item with another value, which stays: to take the line's, edit the item itself"
-	return append(warnOfMerge(codeDamaged, damaged...), wire.MapOrNil(kept, func(field string) client.Warning {
+	return append(warnOfMerge(codeDamaged, damaged...), watchlist.Map(kept, func(field string) client.Warning {
 		return client.Warning{Pointer: "/" + field, Code: codeKept, Detail: detail}
 	})...)
 }
 
 func warnOfMerge(code string, fields ...string) []client.Warning {
-	return wire.MapOrNil(fields, func(field string) client.Warning {
+	return watchlist.Map(fields, func(field string) client.Warning {
 		return client.Warning{Pointer: "/" + field, Code: code, Detail: mergeDetails[code]}
 	})
 }

@@ -160,9 +160,7 @@ func (w *setWriter) write(ctx context.Context, name string) error {
 	for _, earlier := range slices.Sorted(maps.Keys(w.undone)) {
 		items := w.undone[earlier]
 		undo := command.EditionUndo{Undo: command.BatchUndo{Batch: earlier, Reason: w.in.Reason}}
-		for _, it := range items {
-			undo.Only = append(undo.Only, watchlist.EntryID(it.result.Id))
-		}
+		undo.Only = watchlist.Map(items, func(it *entryItem) watchlist.EntryID { return watchlist.EntryID(it.result.Id) })
 		r, err := w.Propose(ctx, request.Idempotency{}, undo)
 		if err != nil {
 			return err

@@ -130,12 +130,11 @@ func (w *setWriter) requireCount(ctx context.Context, isTaken func(*watchlist.En
 			count++
 		}
 	}
-	size, err := w.Reader.countCurrent(ctx)
-	if err == nil && listfile.NeedsConfirmation(count, size) && w.in.ConfirmGone < count {
+	if listfile.NeedsConfirmation(count, w.Reader.countCurrent(ctx)) && w.in.ConfirmGone < count {
 		return request.FailField("invalid", "/confirm_gone", "required",
 			fmt.Sprintf("more than a fifth of the list would be withdrawn: check the filter, and confirm with %d", count))
 	}
-	return err
+	return nil
 }
 
 // requireOneEnding refuses to bring back by a filter persons whose entries different acts have ended. Taking the end of a case back must
@@ -185,11 +184,7 @@ func applySetChange(old *watchlist.Entry, in *client.SetChange) *watchlist.Entry
 		return (in.ClearReleasableTo || slices.Contains(in.RemoveReleasableTo, string(c))) &&
 			!slices.Contains(in.AddReleasableTo, string(c))
 	})
-	for _, c := range wire.CastAll[watchlist.Country](in.AddReleasableTo) {
-		if !slices.Contains(e.ReleasableTo, c) {
-			e.ReleasableTo = append(e.ReleasableTo, c)
-		}
-	}
+	e.ReleasableTo = watchlist.AppendMissing(e.ReleasableTo, wire.CastAll[watchlist.Country](in.AddReleasableTo)...)
 	if !in.ReviewBy.IsZero() {
 		e.ReviewBy = in.ReviewBy.UnixMilli()
 	}

@@ -56,7 +56,7 @@ func (h *Reader) openTable(ctx context.Context, p *client.ListEntriesParams) (t 
 	t.owner = h.Access.Owner(t.call)
 	t.ofCase, t.skipsEnded = listing.NewQuery(p.Case), p.Own && p.Status == ""
 	forecasts := access.NewForecasts(h.Node.Matcher, t.visibility, h.Now())
-	t.hasForecast = forecasts.NarrowFilter(func(*watchlist.Entry) bool { return true }, p.Indistinct, p.Displaced)
+	t.hasForecast = forecasts.MakeFilter(p.Indistinct, p.Displaced)
 	if p.Batch == "" {
 		return t, nil
 	}
@@ -274,13 +274,10 @@ func (t *table) isListedAgain(r *listing.Row) bool {
 }
 
 // countCurrent counts the caller's own entries that have not ended.
-func (h *Reader) countCurrent(ctx context.Context) (count int, _ error) {
+func (h *Reader) countCurrent(ctx context.Context) int {
 	owner := h.Access.Owner(request.CallOf(ctx))
 	now := h.Now().UnixMilli()
-	for _, r := range h.Node.Listing.ListRows(listing.ByEnd) {
-		if !r.Ended(now) && h.Access.SameOwner(r.Kind.Value().Origin, owner) {
-			count++
-		}
-	}
-	return count, nil
+	return watchlist.Count(h.Node.Listing.ListRows(listing.ByEnd), func(r *listing.Row) bool {
+		return !r.Ended(now) && h.Access.SameOwner(r.Kind.Value().Origin, owner)
+	})
 }

@@ -52,7 +52,7 @@ func (w *Warrants) loadOthers(c *request.Call, e *watchlist.Entry) ([]*watchlist
 // listOthers converts the other warrants for an entry's person, and names them in the audit event.
 func (w *Warrants) listOthers(c *request.Call, e *watchlist.Entry) ([]client.OtherWarrant, error) {
 	others, err := w.loadOthers(c, e)
-	return wire.MapOrNil(others, func(o *watchlist.Entry) client.OtherWarrant {
+	return watchlist.Map(others, func(o *watchlist.Entry) client.OtherWarrant {
 		c.RecordDisclosed(o.ID)
 		return client.OtherWarrant{
 			EntryId: string(o.ID), Origin: wire.OriginOut(o.Origin), Action: client.Action(o.Action), Status: client.EntryStatus(o.Status),
@@ -132,9 +132,8 @@ func (w *Warrants) removeLink(e *watchlist.Entry) error {
 	if !slices.ContainsFunc(w.Node.Listing.ListWarrants(e.ID), func(id watchlist.EntryID) bool { return id != e.ID }) {
 		return nil
 	}
-	id, err := w.NewID()
-	e.Person = watchlist.NewEntryID(e.ID.Origin(), id)
-	return err
+	e.Person = watchlist.NewEntryID(e.ID.Origin(), w.NewID())
+	return nil
 }
 
 // findFormerPerson returns the link with which an entry was made, if the present one has replaced it and only ended entries share it,
@@ -163,22 +162,21 @@ func (w *Warrants) findFormerPerson(e *watchlist.Entry) (watchlist.EntryID, erro
 }
 
 // restoreLink takes over the link of an exported line. The person's first entry may have ended, or may come later in the file.
-func (w *Warrants) restoreLink(c *request.Call, e *watchlist.Entry, line *client.ImportLine) error {
+func (w *Warrants) restoreLink(c *request.Call, e *watchlist.Entry, line *client.ImportLine) {
 	person := watchlist.EntryID(line.Entry.SamePersonAs)
 	if !person.Valid() {
-		return nil
+		return
 	}
 	if person.Origin() != e.ID.Origin() || line.Revision > 0 && person == e.Person {
 		line.Entry.SamePersonAs = ""
-		return nil
+		return
 	}
 	if line.Revision == 0 || e.Revision > 0 {
-		return nil // Somebody has written the link by hand, so applyLink checks it.
+		return // Somebody has written the link by hand, so applyLink checks it.
 	}
 	v := w.Access.VisibilityOf(c)
 	e.LinkTo(person)
 	e.Person, line.Entry.SamePersonAs = w.hideLink(v, e).Person, ""
-	return nil
 }
 
 func failLink(code, detail string) error {

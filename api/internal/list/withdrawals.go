@@ -54,17 +54,17 @@ func (h *Importer) WithdrawGone(ctx context.Context, req gen.WithdrawGoneRequest
 
 // requireConfirmation refuses to withdraw much of a list unasked. A request that does not give the list's size is measured by what it
 // would write, against all current entries of the service.
-func (h *Importer) requireConfirmation(ctx context.Context, in *client.WithdrawalRequest, items []*entryItem) (err error) {
+func (h *Importer) requireConfirmation(ctx context.Context, in *client.WithdrawalRequest, items []*entryItem) error {
 	count, size := len(items), in.ListSize
 	if size == 0 {
 		count = len(slices.DeleteFunc(slices.Clone(items), func(it *entryItem) bool { return it.size == 0 || it.isCorrection }))
-		size, err = h.Reader.countCurrent(ctx)
+		size = h.Reader.countCurrent(ctx)
 	}
-	if err == nil && listfile.NeedsConfirmation(count, size) && in.ConfirmGone < count {
+	if listfile.NeedsConfirmation(count, size) && in.ConfirmGone < count {
 		return request.FailField("invalid", "/confirm_gone", "required",
 			fmt.Sprintf("more than a fifth of the list would be withdrawn: check that the file is whole, and confirm with %d", count))
 	}
-	return err
+	return nil
 }
 
 // prepareWithdrawal makes the write that ends an entry. It never ends a successor: a person has decided on that one, and the request

@@ -28,10 +28,7 @@ type comparison struct {
 func (c *comparison) countAll(ctx context.Context) error {
 	c.countCluster()
 	c.countTerms()
-	items, err := c.newItemComparison()
-	if err != nil {
-		return err
-	}
+	items := c.newItemComparison()
 	if err := errors.Join(items.countAll(ctx), c.countResumptions(ctx), c.countHitReports(items.own)); err != nil {
 		return err
 	}

@@ -26,7 +26,7 @@ type itemComparison struct {
 	forecastBefore, forecastAfter func(*watchlist.Entry) watchlist.AlertForecast
 }
 
-func (c *comparison) newItemComparison() (*itemComparison, error) {
+func (c *comparison) newItemComparison() *itemComparison {
 	before, after := &c.set.Before, &c.set.After
 	origin := c.Access.Node.Cluster.Origin()
 	items := &itemComparison{comparison: c, own: origin.Country}
@@ -40,18 +40,16 @@ func (c *comparison) newItemComparison() (*itemComparison, error) {
 			continue
 		}
 		service := c.Access.RecipientOf(grant.To.Authority)
-		if !slices.Contains(items.recipients, service) {
-			items.recipients = append(items.recipients, service)
-		}
+		items.recipients = watchlist.AppendMissing(items.recipients, service)
 	}
 	if before.Rules == after.Rules {
-		return items, nil
+		return items
 	}
 	forecastUnder := func(rules watchlist.SearchRules) func(*watchlist.Entry) watchlist.AlertForecast {
 		return c.Node.Matcher.ForecastAlertsUnder(func(m *matcher.Config) { m.Rules = func() watchlist.SearchRules { return rules } })
 	}
 	items.forecastBefore, items.forecastAfter = forecastUnder(before.Rules), forecastUnder(after.Rules)
-	return items, nil
+	return items
 }
 
 func (c *itemComparison) countAll(ctx context.Context) error {

@@ -122,10 +122,7 @@ func takesNothingAway(in *client.SetChange) bool {
 // planSetChange goes through all pages of a change of many entries. No page depends on another, so each has a draft of its own.
 func (e *Estimator) planSetChange(in *client.SetChange) plan {
 	return func(ctx context.Context, t *tally) error {
-		batch, err := e.NewID()
-		if err != nil {
-			return err
-		}
+		batch := e.NewID()
 		page := *in
 		changePage := func(ctx context.Context) error {
 			answer, err := e.Operations.ChangeEntries(ctx, gen.ChangeEntriesRequestObject{Batch: batch, Body: &page})

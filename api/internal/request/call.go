@@ -126,10 +126,9 @@ func (c *Call) SetStamp(s watchlist.ListStamp) {
 
 // formatPartnerAges says how old each partner country's list is, such as "MLI=4000, GMB=1036800000".
 func formatPartnerAges(list []watchlist.PartnerAge) string {
-	out := make([]string, len(list))
-	for i, a := range list {
-		out[i] = string(a.Origin) + "=" + strconv.FormatInt(a.AgeMillis, 10)
-	}
+	out := watchlist.Map(list, func(a watchlist.PartnerAge) string {
+		return string(a.Origin) + "=" + strconv.FormatInt(a.AgeMillis, 10)
+	})
 	return strings.Join(out, ", ")
 }
 

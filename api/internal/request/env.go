@@ -82,21 +82,17 @@ func (i Idempotency) ForPart(n int) Idempotency {
 var idNamespace = uuid.MustParse("6d1f2f0e-5f0e-4b0e-9d38-8c9f3d0f5a11")
 
 // NewID draws the id of an entry or a request.
-func (env *Env) NewID() (string, error) {
-	id, err := uuid.NewV7()
-	if err != nil {
-		return "", fmt.Errorf("draw an id: %w", err)
-	}
-	return id.String(), nil
+func (env *Env) NewID() string {
+	return uuid.Must(uuid.NewV7()).String() // Only a failed read of crypto/rand is an error, and that never fails.
 }
 
 // DeriveID returns a new UUID. With an idempotency key every try gets the same id, so that a replayed answer names the record that
 // the first try made.
-func (env *Env) DeriveID(c *Call, i Idempotency, what string) (string, error) {
+func (env *Env) DeriveID(c *Call, i Idempotency, what string) string {
 	if i.Key == "" {
 		return env.NewID()
 	}
-	return uuid.NewSHA1(idNamespace, []byte(c.Caller.ID+"\n"+c.Operation.ID+"\n"+i.Key+"\n"+what)).String(), nil
+	return uuid.NewSHA1(idNamespace, []byte(c.Caller.ID+"\n"+c.Operation.ID+"\n"+i.Key+"\n"+what)).String()
 }
 
 // Propose replicates one command and records its index in the call. A refusal of the state machine is an error. A client that goes

@@ -77,8 +77,7 @@ func (v *Validator) splitLines(request map[string]any) (any, []RejectedLine, err
 		rejected = append(rejected, RejectedLine{Line: n, Err: e})
 	}
 	if len(list) == 0 || len(good) > 0 {
-		shell := map[string]any{}
-		maps.Copy(shell, request)
+		shell := maps.Collect(maps.All(request))
 		if len(good) > 0 {
 			shell["lines"] = good[:1] // all of them are checked
 		}
@@ -94,10 +93,7 @@ func (v *Validator) splitLines(request map[string]any) (any, []RejectedLine, err
 }
 
 func readLineNumber(line any) (int, bool) {
-	m, ok := line.(map[string]any)
-	if !ok {
-		return 0, false
-	}
+	m, _ := line.(map[string]any)
 	n, ok := m["line"].(json.Number)
 	if !ok {
 		return 0, false

@@ -15,6 +15,7 @@ import (
 	"github.com/labstack/echo/v4"
 
 	"vigie/api/gen"
+	"vigie/internal/wait"
 )
 
 // Pipeline is the middleware around the handlers.
@@ -225,10 +226,5 @@ func PadLatency(ctx context.Context, c *Call) {
 		return
 	}
 	took := time.Since(c.admitted)
-	t := time.NewTimer(LatencyStep - took%LatencyStep)
-	defer t.Stop()
-	select {
-	case <-t.C:
-	case <-ctx.Done():
-	}
+	wait.Until(ctx, time.After(LatencyStep-took%LatencyStep))
 }

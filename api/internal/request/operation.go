@@ -122,19 +122,17 @@ func readOperation(item *openapi3.PathItem, op *openapi3.Operation) (*Operation,
 	}
 	for status, r := range op.Responses.Map() {
 		for ct := range r.Value.Content {
-			if status[0] == '2' && !slices.Contains(o.produces, ct) {
-				o.produces = append(o.produces, ct)
+			if status[0] == '2' {
+				o.produces = watchlist.AppendMissing(o.produces, ct)
 			}
 		}
 	}
-	for _, list := range []openapi3.Parameters{item.Parameters, op.Parameters} {
-		for _, p := range list {
-			if p.Value.In == openapi3.ParameterInQuery {
-				o.query = append(o.query, p.Value.Name)
-			}
-			o.params = append(o.params,
-				parameter{in: p.Value.In, name: p.Value.Name, required: p.Value.Required, schema: CompileFastSchema(p.Value.Schema)})
+	for _, p := range slices.Concat(item.Parameters, op.Parameters) {
+		if p.Value.In == openapi3.ParameterInQuery {
+			o.query = append(o.query, p.Value.Name)
 		}
+		o.params = append(o.params,
+			parameter{in: p.Value.In, name: p.Value.Name, required: p.Value.Required, schema: CompileFastSchema(p.Value.Schema)})
 	}
 	return o, nil
 }

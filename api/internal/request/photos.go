@@ -46,8 +46,7 @@ func readPart(p *multipart.Part, limit int64, tooLarge error) ([]byte, error) {
 
 // convertFormError distinguishes a broken form from a body that is too large or too slow.
 func convertFormError(err error) error {
-	var tooLarge *http.MaxBytesError
-	if e := convertBodyError(err); errors.As(err, &tooLarge) || AsError(e).Code == "request_timeout" {
+	if e := convertBodyError(err); errors.As(err, new(*http.MaxBytesError)) || AsError(e).Code == "request_timeout" {
 		return e
 	}
 	return Fail("malformed_form")

@@ -333,11 +333,9 @@ func ConvertRefusal(r command.Result) error {
 
 // ConvertFields converts the faulty fields of a domain error.
 func ConvertFields(v watchlist.ValidationError) []client.FieldProblem {
-	out := make([]client.FieldProblem, len(v))
-	for i, f := range v {
-		out[i] = client.FieldProblem{Pointer: f.Pointer, Code: f.Code, Detail: f.Detail}
-	}
-	return out
+	return wire.Map(v, func(f watchlist.FieldError) client.FieldProblem {
+		return client.FieldProblem{Pointer: f.Pointer, Code: f.Code, Detail: f.Detail}
+	})
 }
 
 // AsError finds the problem code of any error. An unknown error is internal.
@@ -431,10 +429,7 @@ func (e *Error) buildProblem(trace string) client.Problem {
 	k := problemKinds[e.Code]
 	p := client.Problem{
 		Type: "urn:vigie:problem:" + e.Code, Title: k.title, Status: k.status, Code: e.Code,
-		Detail: k.detail, TraceId: trace, Errors: e.Fields, Boxes: e.boxes, Revision: int64(e.Revision),
-	}
-	if e.Detail != "" {
-		p.Detail = e.Detail
+		Detail: cmp.Or(e.Detail, k.detail), TraceId: trace, Errors: e.Fields, Boxes: e.boxes, Revision: int64(e.Revision),
 	}
 	if a, ok := watchlist.PhotoAdvice(e.Code); ok {
 		p.Advice = wire.AdviceOut(a)
@@ -442,9 +437,7 @@ func (e *Error) buildProblem(trace string) client.Problem {
 	if a, ok := watchlist.DiskAdvice(e.Code, e.Cause); ok {
 		p.Advice = wire.AdviceOut(a)
 	}
-	if e.Advice != (client.Advice{}) {
-		p.Advice = e.Advice
-	}
+	p.Advice = cmp.Or(e.Advice, p.Advice)
 	if e.measured != nil {
 		p.Measured = wire.MeasuredOut(*e.measured)
 	}

@@ -73,15 +73,10 @@ func SchemaOptions() []openapi3.SchemaValidationOption {
 }
 
 func checkBase64(s string) error {
-	if len(s)%4 != 0 {
-		return errors.New("not base64")
-	}
+	const alphabet = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/"
 	body := strings.TrimRight(s, "=")
-	if len(s)-len(body) > 2 {
-		return errors.New("not base64")
-	}
 	// Trimming looks each byte up in a table. Comparing it with ranges would mispredict a branch at every other byte of a photo.
-	if strings.TrimLeft(body, "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/") != "" {
+	if len(s)%4 != 0 || len(s)-len(body) > 2 || strings.TrimLeft(body, alphabet) != "" {
 		return errors.New("not base64")
 	}
 	return nil
@@ -154,9 +149,7 @@ func decodeObject(b []byte, limit int) (any, error) {
 func convertValidatorError(err error) *Error {
 	e := Fail("invalid_request")
 	collectProblems(e, err, "")
-	if len(e.Fields) > MaxFieldProblems {
-		e.Fields = e.Fields[:MaxFieldProblems]
-	}
+	e.Fields = e.Fields[:min(len(e.Fields), MaxFieldProblems)]
 	return e
 }
 
@@ -175,9 +168,7 @@ func collectProblems(e *Error, err error, parameter string) {
 	case *openapi3.SchemaError:
 		e.Fields = append(e.Fields, convertSchemaError(x, parameter))
 	default:
-		if inner := errors.Unwrap(err); inner != nil {
-			collectProblems(e, inner, parameter)
-		}
+		collectProblems(e, errors.Unwrap(err), parameter)
 	}
 }
 

@@ -210,8 +210,8 @@ func failFamily(code string) *request.Error {
 
 // explainFamilyRefusal explains a refusal of the state machine.
 func explainFamilyRefusal(err error) error {
-	var refused *request.Error
-	if !errors.As(err, &refused) {
+	refused, ok := errors.AsType[*request.Error](err)
+	if !ok {
 		return err
 	}
 	switch refused.Code {
@@ -259,11 +259,7 @@ func (h *PolicyHandler) previewFamilies(
 	concerned, out := slices.Clone(made.Spellings), client.FamilyPreview{}
 	if f := now.Target(made); f != nil {
 		out.Family = familyID(f)
-		for _, form := range f.Forms {
-			if !slices.Contains(concerned, form) {
-				concerned = append(concerned, form)
-			}
-		}
+		concerned = watchlist.AppendMissing(concerned, f.Forms...)
 	}
 	impact, err := h.Node.Names.Preview(ctx, now, then, concerned)
 	if err != nil {
@@ -341,9 +337,7 @@ func familyChangeIn(in *client.FamilyChangeInput, table *names.Table, changes []
 		Kind: watchlist.FamilyChangeKind(in.Kind), Part: string(in.Part), PerMillion: uint32(in.PerMillion), AllowShared: in.AllowShared,
 		Source: strings.TrimSpace(in.Source), Justification: strings.TrimSpace(in.Justification),
 	}
-	for _, sp := range in.Spellings {
-		c.Spellings = append(c.Spellings, strings.TrimSpace(sp))
-	}
+	c.Spellings = watchlist.Map(in.Spellings, strings.TrimSpace)
 	var errs watchlist.ValidationError
 	add := func(pointer, code, detail string) {
 		errs = append(errs, watchlist.FieldError{Pointer: pointer, Code: code, Detail: detail})

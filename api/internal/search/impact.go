@@ -53,7 +53,7 @@ func (h *Handler) EntryImpact(ctx context.Context, req gen.EntryImpactRequestObj
 	if forecast.When != "" { // The matcher's ToAdd may rest on a slightly older list, and must not contradict the condition.
 		answer.Alerts, answer.Displaced = client.AlertCondition(forecast.When), forecast.Displaced
 		answer.ReliesOnWord, answer.AsNamesake = forecast.ReliesOnWord, forecast.AsNamesake
-		answer.Indistinct, answer.ToAdd = len(forecast.ToAdd) > 0, wire.MapOrNil(forecast.ToAdd, wire.SettleOut)
+		answer.Indistinct, answer.ToAdd = len(forecast.ToAdd) > 0, watchlist.Map(forecast.ToAdd, wire.SettleOut)
 	}
 	access.ApplyLimits(answer.Alike, limited)
 	return gen.EntryImpact200JSONResponse(answer), nil
@@ -69,7 +69,7 @@ func (h *Handler) impactOut(i *watchlist.Impact) client.Impact {
 		}),
 		OperatingPoint: wire.PointOut(i.Point), SecondOperatingPoint: wire.SecondPointOut(i.SecondPoint),
 		TravellersPerDay: wire.Finite(i.Travellers), AlertsPerDay: wire.Finite(i.Alerts), TypicalAlertsPerDay: wire.Finite(i.TypicalAlerts),
-		Indistinct: len(i.ToAdd) > 0, ToAdd: wire.MapOrNil(i.ToAdd, wire.SettleOut), NameAlertsPerDay: wire.Finite(i.NameAlerts),
+		Indistinct: len(i.ToAdd) > 0, ToAdd: watchlist.Map(i.ToAdd, wire.SettleOut), NameAlertsPerDay: wire.Finite(i.NameAlerts),
 		Population: populationOut(&i.Population, i.Travellers),
 		Alike:      wire.Map(i.Alike, func(c watchlist.Candidate) client.Candidate { return wire.CandidateOut(c, false, now) }),
 		Duplicates: wire.Map(i.Duplicates(), func(id watchlist.EntryID) client.EntryId { return client.EntryId(id) }),
@@ -154,10 +154,8 @@ func (h *Handler) ReplaySearch(ctx context.Context, req gen.ReplaySearchRequestO
 		c.Event.Entries = append(c.Event.Entries, x.Entry)
 	}
 	answer := replayOut(out)
-	if answer.NameFamilies, err = h.describeFamilyDrift(out.AsOf); err != nil {
-		return nil, err
-	}
-	return gen.ReplaySearch200JSONResponse(answer), nil
+	answer.NameFamilies, err = h.describeFamilyDrift(out.AsOf)
+	return gen.ReplaySearch200JSONResponse(answer), err
 }
 
 // describeFamilyDrift compares the table of spelling families with the one that was in force at an index.

@@ -42,10 +42,7 @@ func (h *Handler) MatchManifest(ctx context.Context, req gen.MatchManifestReques
 			return nil, err
 		}
 	}
-	id, err := h.NewID()
-	if err != nil {
-		return nil, err
-	}
+	id := h.NewID()
 	stamp := h.Node.Consensus.Stamp()
 	c.SetStamp(stamp)
 	out := manifestOut(m, "manifest-"+id, stamp)
@@ -114,7 +111,7 @@ func manifestOut(m *manifest.Manifest, id string, stamp watchlist.ListStamp) cli
 		Transport: m.Transport,
 		Persons:   len(m.Persons),
 		Notice:    wire.LeadNotice,
-		Columns: wire.MapOrNil(m.Columns, func(c manifest.Column) client.ManifestColumn {
+		Columns: watchlist.Map(m.Columns, func(c manifest.Column) client.ManifestColumn {
 			return client.ManifestColumn{Header: c.Header, Field: c.Field}
 		}),
 		Warnings: wire.Map(m.Warnings, manifestWarningOut),
@@ -156,7 +153,7 @@ func manifestPersonOut(p *manifest.Person) client.ManifestPerson {
 		Birth:       client.ProbeBirth{Date: p.Birth.From.String(), To: p.Birth.To.String(), Place: p.Birth.Place},
 		Sex:         client.Sex(p.Sex),
 		Nationality: string(p.Nationality),
-		Documents: wire.MapOrNil(p.Documents, func(d watchlist.Document) client.ProbeDocument {
+		Documents: watchlist.Map(p.Documents, func(d watchlist.Document) client.ProbeDocument {
 			return client.ProbeDocument{
 				Type: client.DocumentType(d.Type), Number: d.Number, Issuer: string(d.Issuer), Expiry: d.Expiry.String(),
 			}

@@ -95,10 +95,7 @@ func (h *Handler) searchProbe(ctx context.Context, p *watchlist.Probe, gap nameG
 		return nil, err
 	}
 	if lead.Query == "" {
-		id, err := h.NewID()
-		if err != nil {
-			return nil, err
-		}
+		id := h.NewID()
 		lead.Query = watchlist.QueryID(id)
 	}
 	askForName(lead, p, gap)
@@ -145,9 +142,7 @@ func (h *Handler) auditLead(c *request.Call, l *watchlist.Lead) {
 		c.Event.Reports = append(c.Event.Reports, x.Report.ID)
 	}
 	for _, x := range l.Objects {
-		if !slices.Contains(c.Event.Entries, x.Entry.ID) {
-			c.Event.Entries = append(c.Event.Entries, x.Entry.ID)
-		}
+		c.Event.Entries = watchlist.AppendMissing(c.Event.Entries, x.Entry.ID)
 	}
 	for _, x := range l.Cues {
 		if _, isPoorPhoto := watchlist.CueAdvice(x.Code); isPoorPhoto {
@@ -169,7 +164,7 @@ func (h *Handler) buildProbe(in *client.MatchRequest) (*watchlist.Probe, *client
 	p.Limit = cmp.Or(p.Limit, DefaultLimit)
 	var errs watchlist.ValidationError
 	p.Birth = wire.BirthIn(in.Birth.Date, in.Birth.To, strings.TrimSpace(in.Birth.Place), "/birth", &errs)
-	p.Parents, p.Objects = wire.ParentsIn(in.Parents), wire.MapOrNil(in.Objects, wire.ObjectIn)
+	p.Parents, p.Objects = wire.ParentsIn(in.Parents), watchlist.Map(in.Objects, wire.ObjectIn)
 	wire.CountryIn(in.Nationality, "/nationality", &errs)
 	for i, d := range in.Documents {
 		wire.CountryIn(d.Issuer, "/documents/"+strconv.Itoa(i)+"/issuer", &errs)
@@ -336,9 +331,7 @@ func (h *Handler) SearchForSubject(ctx context.Context, req gen.SearchForSubject
 	step := watchlist.CaseStep{
 		Act: watchlist.CaseSearched, Text: "by their own data", Entries: c.Event.Entries[:min(len(c.Event.Entries), subjectLimit)],
 	}
-	if step.ID, err = h.NewID(); err != nil {
-		return nil, err
-	}
+	step.ID = h.NewID()
 	if _, err := h.Propose(ctx, request.Idempotency{}, command.CaseAdd{ID: k.ID, Step: step}); err != nil {
 		return nil, err
 	}

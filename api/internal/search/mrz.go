@@ -158,7 +158,7 @@ func checksOut(in []mrz.Check, under string) []client.MrzCheck {
 }
 
 func repairsOut(in []mrz.Repair, under string) []client.MrzRepair {
-	return wire.MapOrNil(in, func(r mrz.Repair) client.MrzRepair {
+	return watchlist.Map(in, func(r mrz.Repair) client.MrzRepair {
 		return client.MrzRepair{
 			Field: r.Field, Pointer: convertLinePointer(r.Pointer, under), Position: r.Position, From: r.From, To: r.To, Sole: r.Sole,
 		}

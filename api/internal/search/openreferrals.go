@@ -27,10 +27,7 @@ func (h *Handler) findOpenReferrals(ctx context.Context, lead *client.Lead) (out
 		return nil
 	}
 	v := h.Access.VisibilityOf(c)
-	var entries []watchlist.EntryID
-	for _, x := range lead.Candidates {
-		entries = append(entries, watchlist.EntryID(x.EntryId))
-	}
+	entries := watchlist.Map(lead.Candidates, func(x client.Candidate) watchlist.EntryID { return watchlist.EntryID(x.EntryId) })
 	for _, x := range lead.Documents {
 		entries = append(entries, watchlist.EntryID(x.ReportId))
 	}

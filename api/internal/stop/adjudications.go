@@ -50,10 +50,8 @@ func (h *Handler) GetAdjudication(ctx context.Context, req gen.GetAdjudicationRe
 	if h.requireClearance(request.CallOf(ctx), &a) != nil {
 		return gen.GetAdjudication200JSONResponse(out), nil
 	}
-	if out.Clearance, err = h.findClearance(&a); err != nil {
-		return nil, err
-	}
-	return gen.GetAdjudication200JSONResponse(out), nil
+	out.Clearance, err = h.findClearance(&a)
+	return gen.GetAdjudication200JSONResponse(out), err
 }
 
 // ListAdjudications lists records, the newest change first. With since it lists the later changes, and can wait for some.
@@ -103,7 +101,7 @@ func (h *Handler) ListAdjudications(
 	}
 	c.SetStamp(h.Node.Consensus.Stamp())
 	out := client.AdjudicationList{Items: []client.Adjudication{}, Next: p.Since}
-	out.Losses = wire.DeskLossesOut(h.Node.Records.ListLosses(), c.Caller.Role)
+	out.Losses = wire.DeskLossesOut(h.Node.Records.Losses(), c.Caller.Role)
 	for _, a := range found {
 		if q.Newest { // A reader who follows the changes gets the result of the search as the next one.
 			h.Node.Releases.SearchIfDue(ctx, &a)

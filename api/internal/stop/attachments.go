@@ -122,7 +122,7 @@ func (h *Handler) GetAttachment(ctx context.Context, req gen.GetAttachmentReques
 	if err := h.weighPapers(c, record, a, &out); err != nil {
 		return nil, err
 	}
-	out.Comparison, err = h.compareTraveller(c, &traveller, &record)
+	out.Comparison = h.compareTraveller(c, &traveller, &record)
 	out.Comparison = slices.DeleteFunc(out.Comparison, func(f client.FieldComparison) bool {
 		return hidesField(c, &record, string(f.Field))
 	})
@@ -138,8 +138,8 @@ func (h *Handler) weighPapers(
 	compare := func(t *watchlist.Traveller, e *watchlist.Entry) []watchlist.FieldComparison {
 		return slices.DeleteFunc(h.Node.Papers.Compare(t, e), func(f watchlist.FieldComparison) bool { return hidesField(c, &record, f.Field) })
 	}
-	out.Evidence = wire.MapOrNil(view.Weigh(stopview.Papers{Attachment: a, Compare: compare}), wire.PersonEvidenceOut)
-	out.Warnings = wire.MapOrNil(view.ListWarningsWith(a), wire.StopWarningOut)
+	out.Evidence = watchlist.Map(view.Weigh(stopview.Papers{Attachment: a, Compare: compare}), wire.PersonEvidenceOut)
+	out.Warnings = watchlist.Map(view.ListWarningsWith(a), wire.StopWarningOut)
 	return nil
 }
 
@@ -279,10 +279,10 @@ func attachedTravellerIn(in *client.Traveller) watchlist.Traveller {
 		Names: in.Names, Birth: in.Birth, BirthPlace: in.BirthPlace, Sex: watchlist.Sex(in.Sex),
 		Nationality: watchlist.Country(in.Nationality), Parents: wire.ParentsIn(in.Parents),
 		FromDocument: wire.CastAll[watchlist.EvidenceKind](in.FromDocument),
-		Documents: wire.MapOrNil(in.Documents, func(d client.TravellerDocument) watchlist.TravellerDocument {
+		Documents: watchlist.Map(in.Documents, func(d client.TravellerDocument) watchlist.TravellerDocument {
 			return watchlist.TravellerDocument{Number: d.Number, Issuer: watchlist.Country(d.Issuer)}
 		}),
-		Photos: wire.MapOrNil(in.Photos, func(p client.TravellerPhoto) watchlist.TravellerPhoto {
+		Photos: watchlist.Map(in.Photos, func(p client.TravellerPhoto) watchlist.TravellerPhoto {
 			if p.OfDocument {
 				return watchlist.TravellerPhoto{Image: p.Image, Source: watchlist.SourceDocument}
 			}
@@ -296,10 +296,10 @@ func attachedTravellerOut(t *watchlist.Traveller) client.Traveller {
 		Names: t.Names, Birth: t.Birth, BirthPlace: t.BirthPlace, Sex: client.Sex(t.Sex),
 		Nationality: string(t.Nationality), Parents: wire.ParentsOut(t.Parents),
 		FromDocument: wire.CastAll[client.StatedField](t.FromDocument),
-		Documents: wire.MapOrNil(t.Documents, func(d watchlist.TravellerDocument) client.TravellerDocument {
+		Documents: watchlist.Map(t.Documents, func(d watchlist.TravellerDocument) client.TravellerDocument {
 			return client.TravellerDocument{Number: d.Number, Issuer: string(d.Issuer)}
 		}),
-		Photos: wire.MapOrNil(t.Photos, func(p watchlist.TravellerPhoto) client.TravellerPhoto {
+		Photos: watchlist.Map(t.Photos, func(p watchlist.TravellerPhoto) client.TravellerPhoto {
 			return client.TravellerPhoto{Image: p.Image, OfDocument: p.Source == watchlist.SourceDocument}
 		}),
 	}

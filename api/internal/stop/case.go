@@ -183,11 +183,7 @@ func (h *CaseHandler) convertTraveller(c *request.Call, v access.Visibility, t c
 		out.CallsOwner, out.HeldTwice = out.CallsOwner || line.CallsOwner, out.HeldTwice || line.IsHeldTwice
 		isOwn := line.Alert.Entry != nil && h.Access.CheckOwner(c, line.Alert.Entry.Origin) == nil
 		out.CanBeFreed = out.CanBeFreed || (line == s && mayWrite && isOwn && s.CanBeFreed())
-		for _, mark := range h.Source.Records.ListMarks(c, v, line) {
-			if !slices.Contains(out.Warnings, mark) {
-				out.Warnings = append(out.Warnings, mark)
-			}
-		}
+		out.Warnings = watchlist.AppendMissing(out.Warnings, h.Source.Records.ListMarks(c, v, line)...)
 	}
 	return out
 }

@@ -1,6 +1,7 @@
 package stop
 
 import (
+	"cmp"
 	"iter"
 	"math"
 	"slices"
@@ -115,9 +116,7 @@ func (s *CaseSource) readAll(hasEnded bool) ([]*casefile.File, error) {
 }
 
 func (r *reading) keepError(err error) {
-	if r.err == nil {
-		r.err = err
-	}
+	r.err = cmp.Or(r.err, err)
 }
 
 // findAlert returns the alert of an entry that was on the list, and has therefore ended if the node lacks it.
@@ -227,8 +226,6 @@ func (s *CaseSource) isOwnedBy(alert *lifecycle.Alert, service watchlist.Origin)
 	}
 	owner := filter.Node.Cluster.Origin()
 	erasedOwner, err := s.Node.Registry.ErasedOwner(alert.ID)
-	if erasedOwner != "" {
-		owner.Authority = erasedOwner
-	}
+	owner.Authority = cmp.Or(erasedOwner, owner.Authority)
 	return filter.SameOwner(owner, service), err
 }

@@ -55,33 +55,30 @@ func (h *Handler) GetHandover(ctx context.Context, req gen.GetHandoverRequestObj
 	return gen.GetHandover200TexthtmlResponse{Body: bytes.NewReader(page), ContentLength: int64(len(page))}, err
 }
 
-// limitEntry returns what the caller's service may see of an entry, which may be nil. As in a lead, the core is always shown.
-func (h *Handler) limitEntry(c *request.Call, e *watchlist.Entry) (*watchlist.Entry, error) {
-	if e == nil {
-		return nil, nil
-	}
+// limitEntry returns what the caller's service may see of an entry. As in a lead, the core is always shown.
+func (h *Handler) limitEntry(c *request.Call, e *watchlist.Entry) *watchlist.Entry {
 	v := h.Access.VisibilityOf(c)
 	shown := []watchlist.Candidate{{Entry: e}}
 	v.LimitCandidates(c, shown)
-	return shown[0].Entry, nil
+	return shown[0].Entry
 }
 
 // compareTraveller sets a traveller beside the visible part of a record's entry: as it is now or, for a hit, as it was compared.
-func (h *Handler) compareTraveller(c *request.Call, t *watchlist.Traveller, a *watchlist.Adjudication) ([]client.FieldComparison, error) {
+func (h *Handler) compareTraveller(c *request.Call, t *watchlist.Traveller, a *watchlist.Adjudication) []client.FieldComparison {
 	alert := h.Node.Records.Refresh(a)
 	entry := alert.Entry
 	if a.Status == watchlist.VerdictConfirmed || entry == nil {
 		entry = lifecycle.DescribeCompared(a, alert)
 	}
-	entry, err := h.limitEntry(c, entry)
 	if entry == nil {
-		return nil, err
+		return nil
 	}
+	entry = h.limitEntry(c, entry)
 	return wire.Map(h.Node.Papers.Compare(t, entry), func(f watchlist.FieldComparison) client.FieldComparison {
 		return client.FieldComparison{
 			Field: client.FieldComparisonField(f.Field), Traveller: f.Traveller, Entry: f.Entry,
 			Agreement: client.FieldComparisonAgreement(f.Agreement),
 			Stated:    f.Stated, Note: wire.AdviceOut(f.Note),
 		}
-	}), nil
+	})
 }

@@ -95,10 +95,7 @@ func (h *Handler) keepMeasure(
 		AfterSteps: len(a.Steps), ByFirstLine: h.Records.IsFirstLine(c), MeasureDetails: add.Details, Sequence: h.numberNext(stop),
 		OthersHeld: len(a.OthersHeld),
 	}
-	m.ID, err = h.DeriveID(c, i, "measure")
-	if err != nil {
-		return out, err
-	}
+	m.ID = h.DeriveID(c, i, "measure")
 	f := watchlist.Finding{Encounter: a.Encounter, Measure: &m, Basis: lifecycle.NewBasis(&a, alert)}
 	out = gen.AddFollowUp200JSONResponse{Id: string(a.ID), Kept: true}
 	switch {

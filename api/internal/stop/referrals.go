@@ -11,6 +11,7 @@ import (
 	"vigie/api/internal/access"
 	"vigie/api/internal/request"
 	"vigie/api/internal/wire"
+	"vigie/internal/wait"
 	"vigie/watchlist"
 	"vigie/watchlist/stop/lifecycle"
 )
@@ -60,10 +61,7 @@ func (h *Handler) untilStopping(ctx context.Context) (context.Context, context.C
 	go func() {
 		defer cancel()
 		for ctx.Err() == nil && !h.Stopping.Load() {
-			select {
-			case <-ctx.Done():
-			case <-time.After(pollInterval):
-			}
+			wait.Until(ctx, time.After(pollInterval))
 		}
 	}()
 	return ctx, cancel

@@ -123,9 +123,7 @@ func (h *Handler) recordVerdict(
 	if c.Caller.Machine || h.Records.RequireAppointed(c) != nil {
 		step.Role = watchlist.RoleOfficer
 	}
-	if step.ID, err = h.DeriveID(c, i, "verdict"); err != nil {
-		return out, err
-	}
+	step.ID = h.DeriveID(c, i, "verdict")
 	f := watchlist.Finding{Encounter: e, Step: &step, SameAs: in.sameAs}
 	if v := f.Validate(); len(v) > 0 {
 		return out, v
@@ -302,8 +300,8 @@ func (h *Handler) openSkipped(in *client.SkipInput) (encounters []watchlist.Enco
 }
 
 func explainVerdictRefusal(err error) error {
-	var refused *request.Error
-	if errors.As(err, &refused) && (refused.Code == "people_only" || refused.Code == "same_person" || refused.Code == "bad_transition") {
+	refused, ok := errors.AsType[*request.Error](err)
+	if ok && (refused.Code == "people_only" || refused.Code == "same_person" || refused.Code == "bad_transition") {
 		return request.FailWithAdvice(refused.Code)
 	}
 	return err

@@ -32,13 +32,11 @@ func (h *WebhookEditor) ListWebhooks(ctx context.Context, req gen.ListWebhooksRe
 			Name: w.Name, Url: w.URL, By: w.By, At: wire.TimeAt(w.At), Fault: w.Fault, Disabled: w.Disabled(), GivenUp: w.GivenUp,
 		}
 		out.FormerSecretUntil = formerSecretUntil(&w)
-		if len(w.SetAside) > 0 {
-			out.SetAside = new(wire.Map(w.SetAside, func(m watchlist.WebhookMessage) client.WebhookMessage {
-				return client.WebhookMessage{
-					Id: m.ID(), AdjudicationId: string(m.Record), ChangedAt: wire.TimeAt(m.ChangedAt), Fault: m.Fault,
-				}
-			}))
-		}
+		out.SetAside = wire.OptionalList(wire.Map(w.SetAside, func(m watchlist.WebhookMessage) client.WebhookMessage {
+			return client.WebhookMessage{
+				Id: m.ID(), AdjudicationId: string(m.Record), ChangedAt: wire.TimeAt(m.ChangedAt), Fault: m.Fault,
+			}
+		}))
 		out.NotedAt = wire.OptionalTime(w.TakenAt)
 		return out
 	})}, err

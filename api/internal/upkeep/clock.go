@@ -70,7 +70,7 @@ func (h *Handler) ConfirmClock(ctx context.Context, req gen.ConfirmClockRequestO
 
 // listExpiries words what ends soon. Only those who manage keys learn their labels.
 func (h *Handler) listExpiries(who watchlist.Principal) []client.Expiry {
-	return wire.MapOrNil(h.Node.Calendar.ListExpiries(), func(e upkeep.Expiry) client.Expiry {
+	return watchlist.Map(h.Node.Calendar.ListExpiries(), func(e upkeep.Expiry) client.Expiry {
 		if e.Kind == "api_key" && !account.Allowed(who, account.AccountsManage) {
 			e.Name = ""
 		}

@@ -62,10 +62,7 @@ func (h *Handler) RotateDataKey(ctx context.Context, req gen.RotateDataKeyReques
 }
 
 func (h *Handler) mapNodeNames() map[watchlist.NodeID]string {
-	names := map[watchlist.NodeID]string{}
-	for _, m := range h.Node.Cluster.Status().Members {
-		names[m.ID] = m.Name
-	}
+	names := h.Node.Cluster.Status().MapNames()
 	return names
 }
 

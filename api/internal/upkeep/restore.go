@@ -37,5 +37,5 @@ func (h *Handler) listRecoveryTasks(c *request.Call) ([]client.TheftTask, error)
 		return nil, nil
 	}
 	tasks, err := h.Node.Partners.ListRecoveryTasks()
-	return wire.MapOrNil(tasks, func(task watchlist.Task) client.TheftTask { return client.TheftTask(task) }), err
+	return watchlist.Map(tasks, func(task watchlist.Task) client.TheftTask { return client.TheftTask(task) }), err
 }

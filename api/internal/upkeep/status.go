@@ -91,7 +91,7 @@ func (h *Handler) GetCluster(ctx context.Context, _ gen.GetClusterRequestObject)
 		Text:          textOut(h.Node.Texts.Status()), Divergence: st.Divergence, Clock: st.ClockProblem, Disk: diskOut(st.Disk),
 		Losses:      wire.Map(h.Node.Cluster.Losses.List(), wire.LossOut),
 		Replication: replicationOut(&st.Replication, st.Leader != ""),
-		Partners:    wire.MapOrNil(st.Partners, wire.PartnerListOut), Incidents: running, Exports: exports, Alerts: alerts, Thefts: thefts,
+		Partners:    watchlist.Map(st.Partners, wire.PartnerListOut), Incidents: running, Exports: exports, Alerts: alerts, Thefts: thefts,
 		Settings: client.Settings{
 			TargetFpir: h.Node.TargetFPIR(), EndedS: int64(kept.Ended.Std().Seconds()),
 			TracesS: int64(kept.Traces.Std().Seconds()), SessionS: int64(account.SessionLife.Seconds()),
@@ -102,7 +102,7 @@ func (h *Handler) GetCluster(ctx context.Context, _ gen.GetClusterRequestObject)
 		WebhooksSetAside: hooks.SetAside, WebhooksDisabled: hooks.Disabled, WebhooksFailing: hooks.Failing,
 		CertificateProblem: h.describeCertificate(request.CallOf(ctx).Caller.Principal),
 		Expiries:           h.listExpiries(request.CallOf(ctx).Caller.Principal), ServiceFlags: flags, RecoveryTasks: recovery,
-		SetupTasks: wire.MapOrNil(h.Node.SetupTasks, wire.AdviceOut), KeyFilesWarning: h.Node.KeyFilesWarning,
+		SetupTasks: watchlist.Map(h.Node.SetupTasks, wire.AdviceOut), KeyFilesWarning: h.Node.KeyFilesWarning,
 		AccessWarnings: warnings, EdgePosts: posts, AddressProblem: h.describeAddress(),
 		OutdatedPartners: h.Node.Feeds.ListOutdatedPartners(),
 		RetentionWarning: wire.AdviceOut(watchlist.WarnOfRetention(kept.Ended.Std())),

@@ -67,7 +67,7 @@ func (h *Handler) listChanges(incident *watchlist.Case) ([]client.TheftChange, e
 	for _, u := range users {
 		logins[string(u.ID)] = u.Login
 	}
-	return wire.MapOrNil(changes, func(c watchlist.RecordChange) client.TheftChange {
+	return watchlist.Map(changes, func(c watchlist.RecordChange) client.TheftChange {
 		return client.TheftChange{Record: c.Record, Op: c.Op, By: cmp.Or(logins[c.By], c.By), At: wire.TimeAt(c.At)}
 	}), errors.Join(errChanges, errUsers)
 }

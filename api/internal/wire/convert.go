@@ -24,19 +24,11 @@ func Map[A, B any](in []A, f func(A) B) []B {
 	return out
 }
 
-// MapOrNil converts every element of a slice. It returns nil for an empty slice, so that answers leave the field out.
-func MapOrNil[A, B any](in []A, f func(A) B) []B {
-	if len(in) == 0 {
-		return nil
-	}
-	return Map(in, f)
-}
-
 // Cast converts between string types.
 func Cast[B, A ~string](a A) B { return B(string(a)) }
 
 // CastAll converts a slice between string types. It returns nil for an empty slice.
-func CastAll[B, A ~string](in []A) []B { return MapOrNil(in, Cast[B, A]) }
+func CastAll[B, A ~string](in []A) []B { return watchlist.Map(in, Cast[B, A]) }
 
 func nameOut(n watchlist.Name) client.Name {
 	return client.Name{Kind: client.NameKind(n.Kind), Script: client.Script(n.Script), Full: n.Full, Surname: n.Surname, Given: n.Given}
@@ -60,7 +52,7 @@ func BoxOut(b watchlist.Box) client.Box {
 }
 
 // BoxesOut converts the boxes around faces.
-func BoxesOut(in []watchlist.Box) []client.Box { return MapOrNil(in, BoxOut) }
+func BoxesOut(in []watchlist.Box) []client.Box { return watchlist.Map(in, BoxOut) }
 
 // BoxIn converts the box that a client picked. It returns nil for the zero box.
 func BoxIn(b client.Box) *watchlist.Box {
@@ -75,7 +67,7 @@ func QualityOut(q watchlist.FaceQuality) client.FaceQuality {
 	out := client.FaceQuality{
 		InterEyePx: Finite(q.InterEye), Sharpness: Finite(q.Sharpness), Dark: Finite(q.Dark), Bright: Finite(q.Bright),
 		Flags: q.Flags, Measures: q.Measures,
-		Components: MapOrNil(q.Components, func(c watchlist.QualityComponent) client.QualityComponent {
+		Components: watchlist.Map(q.Components, func(c watchlist.QualityComponent) client.QualityComponent {
 			return client.QualityComponent{Name: c.Name, Value: Finite(c.Value), Score: c.Score}
 		}),
 	}
@@ -127,7 +119,7 @@ func StampOut(s watchlist.ListStamp) client.Stamp {
 		Paused: CastAll[string](s.Paused),
 		Node:   string(s.Node), AppliedIndex: int64(s.AppliedIndex), StateHash: s.StateHash,
 		AgeMs: s.AgeMillis, Connected: s.Connected, Diverged: s.Diverged, Incomplete: s.Incomplete, Entries: s.Entries,
-		Partners: MapOrNil(s.Partners, partnerAgeOut), Provisional: s.Provisional, ClockDoubt: ClockDoubtOut(s.Clock),
+		Partners: watchlist.Map(s.Partners, partnerAgeOut), Provisional: s.Provisional, ClockDoubt: ClockDoubtOut(s.Clock),
 	}
 }
 
@@ -142,16 +134,16 @@ func EntryOut(e *watchlist.Entry, now time.Time) client.Entry {
 		Id: string(e.ID), Origin: OriginOut(e.Origin),
 		Category: client.Category(e.Category), Action: client.Action(e.Action),
 		Status: client.EntryStatus(e.EffectiveStatus(now.UnixMilli())), Revision: int64(e.Revision),
-		Names: Map(e.Names, nameOut), Births: MapOrNil(e.Births, BirthOut), Sex: client.Sex(e.Sex),
-		Nationalities: CastAll[client.Country](e.Nationalities), Documents: MapOrNil(e.Documents, documentOut),
+		Names: Map(e.Names, nameOut), Births: watchlist.Map(e.Births, BirthOut), Sex: client.Sex(e.Sex),
+		Nationalities: CastAll[client.Country](e.Nationalities), Documents: watchlist.Map(e.Documents, documentOut),
 		Faces:  Map(e.Faces, func(f watchlist.Face) client.Face { return FaceOut(f, e.ReviewBy) }),
 		Issued: TimeAt(e.Issued), ReviewBy: TimeAt(e.ReviewBy), ExpiresAt: TimeAt(e.ExpiresAt),
 		ReleasableTo: CastAll[client.Country](e.ReleasableTo), Caveats: e.Caveats, Specimen: e.Specimen, Minor: e.Minor(now.UnixMilli()),
 		CreatedAt: TimeAt(e.CreatedAt), UpdatedAt: TimeAt(e.UpdatedAt), WithdrawnReason: e.WithdrawnReason,
 		EndKind: client.EndKind(e.End.Kind), MergedInto: string(e.End.Into),
-		DistinctFrom: MapOrNil(e.Distinct, distinctionOut), Extensions: MapOrNil(e.Extensions, extensionOut), AlertOverride: OverrideOut(e),
-		Parents: ParentsOut(e.Parents), Warnings: CastAll[client.SafetyWarning](e.Warnings),
-		Source: SourceOut(e.Source), Objects: MapOrNil(e.Objects, objectOut), References: e.References,
+		DistinctFrom: watchlist.Map(e.Distinct, distinctionOut), Extensions: watchlist.Map(e.Extensions, extensionOut),
+		AlertOverride: OverrideOut(e), Parents: ParentsOut(e.Parents), Warnings: CastAll[client.SafetyWarning](e.Warnings),
+		Source: SourceOut(e.Source), Objects: watchlist.Map(e.Objects, objectOut), References: e.References,
 	}, e)
 }
 
@@ -174,9 +166,9 @@ func SummaryOut(e *watchlist.Entry, now time.Time) client.EntrySummary {
 	return client.EntrySummary{
 		Id: string(e.ID), Origin: OriginOut(e.Origin), Category: client.Category(e.Category), Action: client.Action(e.Action),
 		Status: client.EntryStatus(e.EffectiveStatus(now.UnixMilli())), Revision: int64(e.Revision),
-		Names: Map(e.Names, nameOut), Births: MapOrNil(e.Births, BirthOut), Faces: e.CountEncodedFaces(), Specimen: e.Specimen,
+		Names: Map(e.Names, nameOut), Births: watchlist.Map(e.Births, BirthOut), Faces: e.CountEncodedFaces(), Specimen: e.Specimen,
 		ReviewBy: TimeAt(e.ReviewBy), ExpiresAt: TimeAt(e.ExpiresAt), UpdatedAt: TimeAt(e.UpdatedAt),
-		Extensions: len(e.Extensions), CaseReference: e.CaseReference, Objects: MapOrNil(objects, objectOut),
+		Extensions: len(e.Extensions), CaseReference: e.CaseReference, Objects: watchlist.Map(objects, objectOut),
 	}
 }
 
@@ -184,11 +176,11 @@ func SummaryOut(e *watchlist.Entry, now time.Time) client.EntrySummary {
 func EditableOut(e *watchlist.Entry) client.EntryInput {
 	return watchlist.WithDetails(client.EntryInput{
 		Category: client.Category(e.Category), Action: client.Action(e.Action), Status: client.EntryInputStatus(e.Status),
-		Names: MapOrNil(e.Names, nameOut), Births: MapOrNil(e.Births, BirthOut), Sex: client.Sex(e.Sex),
-		Nationalities: CastAll[client.Country](e.Nationalities), Documents: MapOrNil(e.Documents, documentOut),
+		Names: watchlist.Map(e.Names, nameOut), Births: watchlist.Map(e.Births, BirthOut), Sex: client.Sex(e.Sex),
+		Nationalities: CastAll[client.Country](e.Nationalities), Documents: watchlist.Map(e.Documents, documentOut),
 		Issued: TimeAt(e.Issued), ReviewBy: TimeAt(e.ReviewBy), ExpiresAt: TimeAt(e.ExpiresAt),
 		ReleasableTo: CastAll[client.Country](e.ReleasableTo), Caveats: e.Caveats, Specimen: e.Specimen,
-		DistinctFrom: MapOrNil(e.Distinct, distinctionOut), Objects: editableObjectsOut(e.Objects), SamePersonAs: string(e.Person),
+		DistinctFrom: watchlist.Map(e.Distinct, distinctionOut), Objects: editableObjectsOut(e.Objects), SamePersonAs: string(e.Person),
 		Parents: ParentsOut(e.Parents), Warnings: CastAll[client.SafetyWarning](e.Warnings),
 	}, e)
 }

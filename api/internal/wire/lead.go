@@ -33,10 +33,10 @@ func LeadOut(l *watchlist.Lead, explain bool, now time.Time) client.Lead {
 	return client.Lead{
 		QueryId: string(l.Query), Notice: LeadNotice,
 		Outcome: client.LeadOutcome(cmp.Or(l.Outcome, watchlist.OutcomeNone)), Decision: LeadDecisionOut(l.Decision),
-		AskFor: MapOrNil(l.AskFor, SettleOut), Cleared: clearedLineOut(l.Cleared),
+		AskFor: watchlist.Map(l.AskFor, SettleOut), Cleared: clearedLineOut(l.Cleared),
 		Candidates:     Map(l.Candidates, func(c watchlist.Candidate) client.Candidate { return CandidateOut(c, explain, now) }),
 		Cues:           Map(l.Cues, cueOut),
-		Documents:      MapOrNil(l.Documents, findingOut),
+		Documents:      watchlist.Map(l.Documents, findingOut),
 		OperatingPoint: PointOut(l.OperatingPoint), SecondOperatingPoint: SecondPointOut(l.SecondPoint),
 		Stamp: StampOut(l.Stamp), Models: ModelsOut(l.Models),
 		Stages: Map(l.Stages, StageOut), Faces: Map(l.Faces, ProbeFaceOut),
@@ -162,7 +162,7 @@ func evidenceOut(v watchlist.Evidence, explain bool) client.Evidence {
 		out.Params = client.StringMap(v.Params)
 	}
 	if explain {
-		out.Pairs = MapOrNil(v.Pairs, func(p watchlist.TokenPair) client.TokenPair {
+		out.Pairs = watchlist.Map(v.Pairs, func(p watchlist.TokenPair) client.TokenPair {
 			return client.TokenPair{
 				Probe: p.Probe, Entry: p.Entry, Rule: p.Rule, Score: Finite(p.Score), Frequency: Finite(p.Frequency), Llr: Finite(p.LLR),
 			}

@@ -14,8 +14,8 @@ func StatementIn(in *client.EntryInput) edition.Statement {
 	var s edition.Statement
 	e := &watchlist.Entry{
 		Category: watchlist.Category(in.Category), Action: watchlist.Action(in.Action), Status: watchlist.Status(in.Status),
-		Names: MapOrNil(in.Names, nameIn), Sex: watchlist.Sex(in.Sex), Parents: ParentsIn(in.Parents),
-		Objects: MapOrNil(in.Objects, ObjectIn), Distinct: MapOrNil(in.DistinctFrom, distinctionIn),
+		Names: watchlist.Map(in.Names, nameIn), Sex: watchlist.Sex(in.Sex), Parents: ParentsIn(in.Parents),
+		Objects: watchlist.Map(in.Objects, ObjectIn), Distinct: watchlist.Map(in.DistinctFrom, distinctionIn),
 		Issued: in.Issued.UnixMilli(), ReviewBy: in.ReviewBy.UnixMilli(), ExpiresAt: in.ExpiresAt.UnixMilli(),
 		Caveats: in.Caveats, Specimen: in.Specimen, Warnings: CastAll[watchlist.SafetyWarning](in.Warnings),
 	}

@@ -11,8 +11,8 @@ import (
 
 // StopViewOut converts the view of a stop. findLogin names an account, or returns "".
 func StopViewOut(v stopview.View, findLogin func(string) string) *client.StopView {
-	out := &client.StopView{HeldBy: v.Custody.FindRecipient(), Evidence: MapOrNil(v.Weigh(stopview.Papers{}), PersonEvidenceOut)}
-	out.Warnings = MapOrNil(v.Warnings, StopWarningOut)
+	out := &client.StopView{HeldBy: v.Custody.FindRecipient(), Evidence: watchlist.Map(v.Weigh(stopview.Papers{}), PersonEvidenceOut)}
+	out.Warnings = watchlist.Map(v.Warnings, StopWarningOut)
 	for _, p := range v.Photos {
 		out.Photos = append(out.Photos, client.ListedPhoto{EntryId: string(p.Entry), FaceId: p.Face.ID})
 	}
@@ -50,7 +50,7 @@ func FollowUpOut(f watchlist.FollowUp, findLogin func(string) string) client.Fol
 func PersonEvidenceOut(e stopview.Evidence) client.PersonEvidence {
 	lineOut := func(l stopview.Line) client.EvidenceLine {
 		return client.EvidenceLine{
-			Side: string(l.Side), Kinds: MapOrNil(l.Kinds, kindOut), Text: AdviceOut(l.Text), Agreement: string(l.Agreement),
+			Side: string(l.Side), Kinds: watchlist.Map(l.Kinds, kindOut), Text: AdviceOut(l.Text), Agreement: string(l.Agreement),
 		}
 	}
 	noteOut := func(n stopview.Note) client.EvidenceNote {
@@ -58,7 +58,7 @@ func PersonEvidenceOut(e stopview.Evidence) client.PersonEvidence {
 	}
 	return client.PersonEvidence{
 		EntryIds: CastAll[string](e.Entries), Name: e.Name, Lines: Map(e.Lines, lineOut), Question: AdviceOut(e.Question()),
-		Notes: MapOrNil(e.Notes, noteOut),
+		Notes: watchlist.Map(e.Notes, noteOut),
 	}
 }
 

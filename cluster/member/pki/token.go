@@ -70,9 +70,7 @@ func NewToken(authority *x509.Certificate, addresses, members []string, role wat
 		return Token{}, err
 	}
 	secret := make([]byte, secretLen)
-	if _, err := rand.Read(secret); err != nil {
-		return Token{}, fmt.Errorf("drawing a token secret: %w", err)
-	}
+	_, _ = rand.Read(secret) // never fails
 	h := sha256.Sum256(authority.Raw)
 	return Token{CAHash: h[:], Addresses: addresses, Role: role, ExpiresAt: expiresAt, Secret: secret, Pins: pins}, nil
 }

@@ -1,6 +1,7 @@
 package transport
 
 import (
+	"cmp"
 	"fmt"
 	"syscall"
 	"time"
@@ -18,9 +19,7 @@ func socketOptions(_, _ string, c syscall.RawConn) error {
 	err := c.Control(func(fd uintptr) {
 		optErr = unix.SetsockoptInt(int(fd), unix.IPPROTO_TCP, unix.TCP_USER_TIMEOUT, int(userTimeout.Milliseconds()))
 	})
-	if err == nil {
-		err = optErr
-	}
+	err = cmp.Or(err, optErr)
 	if err != nil {
 		return fmt.Errorf("setting TCP_USER_TIMEOUT: %w", err)
 	}

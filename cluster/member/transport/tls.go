@@ -10,6 +10,7 @@ import (
 	"slices"
 
 	"vigie/cluster/member/pki"
+	"vigie/internal/wait"
 	"vigie/watchlist"
 )
 
@@ -176,8 +177,5 @@ func dialJoin(ctx context.Context, dial DialFunc, addr string, token pki.Token, 
 
 // ignoreClosed hides the error of closing what is closed already.
 func ignoreClosed(err error) error {
-	if errors.Is(err, net.ErrClosed) {
-		return nil
-	}
-	return err
+	return wait.Ignore(err, net.ErrClosed)
 }

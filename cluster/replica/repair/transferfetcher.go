@@ -20,6 +20,7 @@ import (
 
 	"vigie/cluster/registry"
 	"vigie/cluster/replica/snapshot"
+	"vigie/cluster/store/seal"
 	"vigie/watchlist"
 )
 
@@ -52,7 +53,7 @@ type FetcherOptions struct {
 	// Dir is a folder for the transfer alone.
 	Dir string
 	// Node seals what is kept there, Cluster the snapshot that comes out.
-	Node, Cluster Sealer
+	Node, Cluster seal.Sealer
 	Peers         Peers
 	// Registry is what this node has: chunks of it are not fetched.
 	Registry *registry.Store

@@ -12,6 +12,7 @@ import (
 
 	"vigie/cluster/registry"
 	"vigie/cluster/replica/snapshot"
+	"vigie/cluster/store/seal"
 )
 
 const (
@@ -26,16 +27,10 @@ const (
 	maxSealed = 5 << 20
 )
 
-// Sealer encrypts what lies on the disk; ad binds it to its place.
-type Sealer interface {
-	Seal(plain, ad []byte) ([]byte, error)
-	Open(sealed, ad []byte) ([]byte, error)
-}
-
 // store keeps checked chunks in one file that only grows. Nothing is synced: what a
 // crash spoils does not open, and is fetched again.
 type store struct {
-	sealer Sealer
+	sealer seal.Sealer
 
 	mu   sync.Mutex
 	file *os.File
@@ -50,7 +45,7 @@ type place struct {
 }
 
 // openStore finds what an earlier run has left.
-func openStore(dir string, sealer Sealer) (*store, error) {
+func openStore(dir string, sealer seal.Sealer) (*store, error) {
 	if err := os.MkdirAll(dir, 0o700); err != nil {
 		return nil, fmt.Errorf("make the folder of a transfer: %w", err)
 	}

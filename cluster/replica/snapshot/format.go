@@ -38,13 +38,6 @@ var (
 	ErrVersion = errors.New("snapshot has a newer format than this release reads")
 )
 
-// Sealer encrypts the parts under the cluster key; ad binds a part to its
-// snapshot and its place.
-type Sealer interface {
-	Seal(plain, ad []byte) ([]byte, error)
-	Open(sealed, ad []byte) ([]byte, error)
-}
-
 func encodeHeader(st registry.State) []byte {
 	b := make([]byte, 0, headerLen)
 	b = append(b, magic...)

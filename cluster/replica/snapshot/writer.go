@@ -10,12 +10,13 @@ import (
 	"vigie/cluster/registry"
 
 	"github.com/klauspost/compress/zstd"
+	"vigie/cluster/store/seal"
 )
 
 // Writer writes one snapshot. It is for one goroutine.
 type Writer struct {
 	w      io.Writer
-	sealer Sealer
+	sealer seal.Sealer
 	enc    *zstd.Encoder
 	header [sha256.Size]byte
 	want   registry.State
@@ -31,8 +32,8 @@ type Writer struct {
 	entries uint64
 }
 
-// NewWriter begins a snapshot of a state by writing its header.
-func NewWriter(w io.Writer, sealer Sealer, st registry.State) (*Writer, error) {
+// NewWriter begins a snapshot of a state by writing its header. sealer has the cluster key, and binds each part to its snapshot and place.
+func NewWriter(w io.Writer, sealer seal.Sealer, st registry.State) (*Writer, error) {
 	enc, err := zstd.NewWriter(nil, zstd.WithEncoderConcurrency(1), zstd.WithEncoderCRC(true))
 	if err != nil {
 		return nil, fmt.Errorf("snapshot: %w", err)

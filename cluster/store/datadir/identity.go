@@ -73,15 +73,8 @@ type Identity struct {
 // NewIdentity generates the ids, keys and certificate authority for the first node of a new cluster.
 func NewIdentity(name string, origin watchlist.Origin, now time.Time) (*Identity, error) {
 	id := &Identity{NodeRecord: NodeRecord{Format: Format, Name: name, Role: watchlist.NodeVoter}}
-	clusterID, err := uuid.NewRandom()
-	if err != nil {
-		return nil, fmt.Errorf("drawing the cluster id: %w", err)
-	}
-	nodeID, err := uuid.NewRandom()
-	if err != nil {
-		return nil, fmt.Errorf("drawing the node id: %w", err)
-	}
-	id.Cluster, id.Node = clusterID.String(), watchlist.NodeID(nodeID.String())
+	id.Cluster, id.Node = uuid.NewString(), watchlist.NodeID(uuid.NewString())
+	var err error
 	if id.NodeKey, err = seal.NewKey(); err != nil {
 		return nil, err
 	}

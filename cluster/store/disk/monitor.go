@@ -324,10 +324,7 @@ func (m *Monitor) assess(now time.Time) (State, string) {
 	switch {
 	case len(m.damage) > 0:
 		parts := slices.Sorted(maps.Keys(m.damage))
-		texts := make([]string, len(parts))
-		for i, p := range parts {
-			texts[i] = m.damage[p]
-		}
+		texts := watchlist.Map(parts, func(p string) string { return m.damage[p] })
 		return Corrupt, strings.Join(texts, "; ")
 	case out >= hung:
 		return Hung, fmt.Sprintf("a write has been out for %s", out.Round(100*time.Millisecond))
@@ -347,12 +344,7 @@ func (m *Monitor) isSlow(was State) bool {
 	if was == Slow || was == Hung {
 		limit, enough = limit/2, 1
 	}
-	over := 0
-	for _, d := range m.syncs {
-		if d >= limit {
-			over++
-		}
-	}
+	over := watchlist.Count(m.syncs, func(d time.Duration) bool { return d >= limit })
 	return over >= enough
 }
 

@@ -11,6 +11,7 @@ import (
 	"strings"
 
 	"vigie/internal/durable"
+	"vigie/internal/wait"
 )
 
 // maxKeyFile is far more than a keyset of many rotations needs.
@@ -114,8 +115,5 @@ func Tidy(path string) error {
 }
 
 func removeIfThere(path string) error {
-	if err := os.Remove(path); err != nil && !errors.Is(err, fs.ErrNotExist) {
-		return err
-	}
-	return nil
+	return wait.Ignore(os.Remove(path), fs.ErrNotExist)
 }

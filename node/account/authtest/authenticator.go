@@ -35,9 +35,7 @@ func NewAuthenticator(user []byte) (*Authenticator, error) {
 		return nil, err
 	}
 	id := make([]byte, 32)
-	if _, err := rand.Read(id); err != nil {
-		return nil, err
-	}
+	_, _ = rand.Read(id) // never fails
 	return &Authenticator{ID: id, User: user, key: key}, nil
 }
 

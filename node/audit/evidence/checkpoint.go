@@ -251,10 +251,7 @@ func (s *Service) Searches(ctx context.Context) ([]watchlist.Tally, []Counted, e
 			return nil, nil, err
 		}
 		tails = append(tails, copied...)
-		logs := make([]watchlist.NodeID, len(tails))
-		for i, t := range tails {
-			logs[i] = t.log
-		}
+		logs := watchlist.Map(tails, func(t tail) watchlist.NodeID { return t.log })
 		sums, numbers, err := s.Cluster.Registry().CountedUpTo(logs)
 		if err != nil {
 			return nil, nil, err

@@ -62,10 +62,7 @@ func (g *ledger) add(c watchlist.AuditCheckpoint) {
 func (g *ledger) nextNumber() uint64 { return g.number + uint64(len(g.ends)) }
 
 func (g *ledger) lastEnd() checkpointEnd {
-	if len(g.ends) == 0 {
-		return checkpointEnd{}
-	}
-	return g.ends[len(g.ends)-1]
+	return watchlist.Last(g.ends)
 }
 
 // findNumber returns the checkpoint that covers an event.

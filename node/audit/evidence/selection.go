@@ -84,11 +84,7 @@ func (s *selection) foldRefreshes(p *pick, e *watchlist.AuditEvent) {
 	if s.entry == "" {
 		p.entries, p.reports = e.Entries, e.Reports
 	}
-	for _, id := range e.Entries {
-		if id == s.entry {
-			p.entries = append(p.entries, id)
-		}
-	}
+	p.entries = append(p.entries, watchlist.Filter(e.Entries, func(id watchlist.EntryID) bool { return id == s.entry })...)
 	open := []*pick{p}
 	for _, later := range s.open[p.screen] {
 		switch pause := later.time - p.time; {

@@ -106,9 +106,7 @@ func (s *Trails) receive(ctx context.Context, d delivery) (TrailReceipt, error) 
 type holdings []*audit.Log
 
 func (s *Trails) listHoldings(d *delivery) (held holdings) {
-	for _, c := range s.listOf(d.Source, d.Batch.IsAdvance) {
-		held = append(held, c.Log)
-	}
+	held = watchlist.Map(s.listOf(d.Source, d.Batch.IsAdvance), func(c *TrailCopy) *audit.Log { return c.Log })
 	for _, own := range s.Own {
 		if own.Node == d.Source {
 			held = append(held, own.Log)
@@ -118,10 +116,7 @@ func (s *Trails) listHoldings(d *delivery) (held holdings) {
 }
 
 func (h holdings) find(seq uint64, hash []byte) *audit.Log {
-	if i := slices.IndexFunc(h, func(l *audit.Log) bool { return l.Holds(seq, hash) }); i >= 0 {
-		return h[i]
-	}
-	return nil
+	return watchlist.FindOrZero(h, func(l *audit.Log) bool { return l.Holds(seq, hash) })
 }
 
 // listMarks names the end of each log and ever fewer places before it, so that a sender whose end differs repeats little.

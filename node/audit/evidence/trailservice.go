@@ -105,12 +105,7 @@ func (s *Trails) NoteHit() {
 func (s *Trails) Hurry() { wait.Wake(s.news) }
 
 func (s *Trails) isOtherVoter(id watchlist.NodeID) bool {
-	for _, m := range s.Others() {
-		if m.ID == id {
-			return m.Role == watchlist.NodeVoter
-		}
-	}
-	return false
+	return watchlist.FindOrZero(s.Others(), func(m watchlist.Member) bool { return m.ID == id }).Role == watchlist.NodeVoter
 }
 
 func (s *Trails) findRelay(id watchlist.NodeID) *relay {

@@ -10,6 +10,7 @@ import (
 	"vigie/cluster/member/transport"
 	"vigie/internal/wait"
 	"vigie/node/audit"
+	"vigie/watchlist"
 	"vigie/watchlist/command"
 )
 
@@ -81,10 +82,7 @@ func (u *Uplink) hurry() { u.isUrgent.Store(true) }
 
 // findEarlier returns the oldest log from before a restore that the home may lack, or nil. These go before the present one.
 func (u *Uplink) findEarlier() *cursor {
-	if i := slices.IndexFunc(u.cursors, func(c *cursor) bool { return c != u.own && !c.isDone() }); i >= 0 {
-		return u.cursors[i]
-	}
-	return nil
+	return watchlist.FindOrZero(u.cursors, func(c *cursor) bool { return c != u.own && !c.isDone() })
 }
 
 // CountOverdue counts the unsent events, unless the next request for news takes them all along.

@@ -26,8 +26,7 @@ func (a CheckedLog) Verify() (LogProof, error) {
 		return LogProof{}, err
 	}
 	r, err := a.Log.Verify()
-	var bad *audit.CorruptError
-	if errors.As(err, &bad) {
+	if bad, ok := errors.AsType[*audit.CorruptError](err); ok {
 		return LogProof{Events: max(bad.Seq, 1) - 1, Damage: describeDamage(err)}, nil
 	}
 	out := LogProof{Events: r.Events, LastTime: r.LastTime, Head: r.Head}
@@ -56,10 +55,7 @@ func (a CheckedLog) Verify() (LogProof, error) {
 
 // describeDamage names each damaged place, so that an old gap hides no new one.
 func describeDamage(err error) string {
-	var reasons []string
-	for _, place := range audit.ListDamage(err) {
-		reasons = append(reasons, place.Reason)
-	}
+	reasons := watchlist.Map(audit.ListDamage(err), func(place *audit.CorruptError) string { return place.Reason })
 	return cmp.Or(strings.Join(reasons, "; "), err.Error())
 }
 

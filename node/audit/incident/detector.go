@@ -290,9 +290,6 @@ func (d *Detector) openIncident(ctx context.Context, ev *watchlist.AuditEvent) {
 		if err == nil {
 			return
 		}
-		select {
-		case <-time.After(time.Second):
-		case <-ctx.Done():
-		}
+		wait.Until(ctx, time.After(time.Second))
 	}
 }

@@ -97,12 +97,7 @@ func (r *TheftResponder) advance(ctx context.Context, id watchlist.CaseID) error
 }
 
 func findOpenStep(t *watchlist.Theft) watchlist.TheftStep {
-	for _, step := range t.Steps() {
-		if t.Done[step] == 0 {
-			return step
-		}
-	}
-	return ""
+	return watchlist.FindOrZero(t.Steps(), func(step watchlist.TheftStep) bool { return t.Done[step] == 0 })
 }
 
 // takeStep does no harm when it is repeated after a crash.

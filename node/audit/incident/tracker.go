@@ -123,12 +123,9 @@ func (w *tracker) findCanary(e *watchlist.AuditEvent) (watchlist.EntryID, bool) 
 	default:
 		return "", false
 	}
-	for _, id := range ids {
-		if w.isCanary(id) && (e.Operation == "match" || !w.isUndecided(id)) {
-			return id, true
-		}
-	}
-	return "", false
+	return watchlist.Find(ids, func(id watchlist.EntryID) bool {
+		return w.isCanary(id) && (e.Operation == "match" || !w.isUndecided(id))
+	})
 }
 
 // record counts an audit event and returns the alerts that it raises, each at most once within window. An event that

@@ -11,9 +11,6 @@ func CertifiedUntil(b watchlist.Border) int64 {
 	if err != nil {
 		return 0
 	}
-	var own []string
-	for _, s := range b.Signers {
-		own = append(own, s.Verifier)
-	}
+	own := watchlist.Map(b.Signers, func(s watchlist.FeedSigner) string { return s.Verifier })
 	return c.Until(b.Epoch, own)
 }

@@ -10,6 +10,7 @@ import (
 
 	"vigie/cluster/received"
 	"vigie/cluster/registry"
+	"vigie/internal/wait"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 	"vigie/watchlist/feed"
@@ -115,11 +116,8 @@ func (s *Server) Courier(ctx context.Context, from watchlist.Country, file []byt
 	var key []byte
 	for {
 		t, b, err := r.Next()
-		if errors.Is(err, io.EOF) {
-			return nil
-		}
 		if err != nil {
-			return err
+			return wait.Ignore(err, io.EOF)
 		}
 		switch t {
 		case feed.PartKey:

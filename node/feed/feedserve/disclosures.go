@@ -1,8 +1,7 @@
 package feedserve
 
 import (
-	"errors"
-
+	"vigie/internal/wait"
 	"vigie/watchlist"
 	"vigie/watchlist/feed"
 	"vigie/watchlist/sharing"
@@ -62,10 +61,8 @@ func (n *moment) disclosed(id watchlist.EntryID, groups sharing.Groups) (out []f
 		return nil, err
 	}
 	e, err := n.v.Entry(id)
-	if errors.Is(err, watchlist.ErrNotFound) {
-		return nil, nil
-	} else if err != nil {
-		return nil, err
+	if err != nil {
+		return nil, wait.Ignore(err, watchlist.ErrNotFound)
 	}
 	if !n.shows(k, func(p *sharing.Policy, to sharing.Recipient) sharing.View { return sharing.Decide(p, to, e) }) {
 		return nil, nil // a stricter policy holds at once; the entry gets another leaf

@@ -146,10 +146,7 @@ func (n *moment) back(h feed.HandIn, log *slog.Logger) ([]command.TakeBack, erro
 // listOwnKeys returns the online keys in force. A key that was revoked has signed nothing that comes back.
 func (n *moment) listOwnKeys() (keys []string, _ error) {
 	b, err := n.border()
-	for _, s := range b.Signers {
-		keys = append(keys, s.Verifier)
-	}
-	return keys, err
+	return watchlist.Map(b.Signers, func(s watchlist.FeedSigner) string { return s.Verifier }), err
 }
 
 // hasLostPolicy reports whether a partner's checkpoint follows a sharing policy that was set after the state that is left.

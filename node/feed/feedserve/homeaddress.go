@@ -22,11 +22,7 @@ const maxDigests = 8 * 8
 
 // ListAddressDigests returns the short form in which a post tells its home which addresses it has.
 func ListAddressDigests(addresses []string) string {
-	digests := make([]string, len(addresses))
-	for i, address := range addresses {
-		digests[i] = DigestAddress(address)
-	}
-	return strings.Join(digests, ".")
+	return strings.Join(watchlist.Map(addresses, DigestAddress), ".")
 }
 
 // ReadAddressDigests returns what a post has sent if it can be a result of ListDigests, and otherwise "".
@@ -52,11 +48,7 @@ func MergeAddresses(own []string, header string) []string {
 		return own
 	}
 	merged := slices.Clone(own)
-	for _, address := range announced {
-		if !slices.Contains(merged, address) {
-			merged = append(merged, address)
-		}
-	}
+	merged = watchlist.AppendMissing(merged, announced...)
 	for !watchlist.ValidAddresses(merged) {
 		oldest := slices.IndexFunc(merged, func(address string) bool { return !isAnnounced(address) })
 		if oldest < 0 {

@@ -28,9 +28,7 @@ func NewSigner(c watchlist.Country) (watchlist.FeedSigner, error) {
 // NewSignerFor draws an online key whose name vouches for the keys of b, if those replaced others.
 func NewSignerFor(c watchlist.Country, b watchlist.Border) (watchlist.FeedSigner, error) {
 	name := make([]byte, 4)
-	if _, err := rand.Read(name); err != nil {
-		return watchlist.FeedSigner{}, fmt.Errorf("feed key: %w", err)
-	}
+	_, _ = rand.Read(name) // never fails
 	secret, public, err := note.GenerateKey(rand.Reader, string(c)+"/feed/"+hex.EncodeToString(name)+received.DigestKeys(b.Announcement))
 	if err != nil {
 		return watchlist.FeedSigner{}, fmt.Errorf("feed key: %w", err)
@@ -119,11 +117,8 @@ func newFeedID(from watchlist.Country, kind, to string) (feed.ID, error) {
 // NewKeys draws the secrets of a feed for a generation, for a recipient's public key.
 func NewKeys(id feed.ID, epoch uint64, generation uint32, recipient []byte) (command.FeedKeys, error) {
 	k := command.FeedKeys{Feed: string(id), Epoch: epoch, Generation: generation, Content: make([]byte, feed.SecretSize), Salts: make([]byte, feed.SecretSize)}
-	for _, b := range [][]byte{k.Content, k.Salts} {
-		if _, err := rand.Read(b); err != nil {
-			return k, fmt.Errorf("feed keys: %w", err)
-		}
-	}
+	_, _ = rand.Read(k.Content) // never fails
+	_, _ = rand.Read(k.Salts)
 	var err error
 	k.Wrapped, err = feed.WrapKey(recipient, id, epoch, generation, k.Content)
 	return k, err

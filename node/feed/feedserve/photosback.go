@@ -14,6 +14,7 @@ import (
 	"sync"
 
 	"vigie/cluster/registry"
+	"vigie/internal/wait"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 	"vigie/watchlist/feed"
@@ -77,9 +78,7 @@ func (s *Server) lacking(id watchlist.EntryID) (lacks []registry.LackedPhoto, er
 		return nil, err
 	}
 	r, err := registry.ReturnedItems.Get(v, id)
-	if errors.Is(err, watchlist.ErrNotFound) {
-		err = nil
-	}
+	err = wait.Ignore(err, watchlist.ErrNotFound)
 	return r.Lacks, errors.Join(err, v.Close())
 }
 

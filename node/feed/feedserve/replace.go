@@ -9,6 +9,7 @@ import (
 	"vigie/cluster/fsm"
 	"vigie/cluster/received"
 	"vigie/cluster/registry"
+	"vigie/internal/wait"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 )
@@ -109,10 +110,8 @@ func PrepareRekey(reg *registry.Store, certificate []byte) (_ *command.PartnerRe
 	}
 	defer func() { err = errors.Join(err, v.Close()) }()
 	p, err := received.VerifySuccession(v, certificate)
-	if errors.Is(err, received.ErrNoNews) {
-		return nil, nil
-	} else if err != nil {
-		return nil, err
+	if err != nil {
+		return nil, wait.Ignore(err, received.ErrNoNews)
 	}
 	f, err := feedTo(v, string(p.Card.Country))
 	if err != nil {

@@ -15,14 +15,15 @@ import (
 	"sync/atomic"
 	"time"
 
+	"golang.org/x/time/rate"
+
 	"vigie/cluster/member/pki"
 	"vigie/cluster/registry"
+	"vigie/internal/wait"
 	"vigie/node/audit/evidence"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 	"vigie/watchlist/feed"
-
-	"golang.org/x/time/rate"
 )
 
 // The limits of the listener.
@@ -295,10 +296,7 @@ func (s *Server) Serve(l net.Listener) error {
 	s.addr = l.Addr().String()
 	s.mu.Unlock()
 	err := s.web.ServeTLS(Cap(l, maxConns, maxPerHost), "", "")
-	if errors.Is(err, http.ErrServerClosed) {
-		return nil
-	}
-	return err
+	return wait.Ignore(err, http.ErrServerClosed)
 }
 
 // Addr returns the address on which the server listens, or "" if it does not.

@@ -147,10 +147,7 @@ func (n *moment) cosigned(q *feed.WitnessRequest, every time.Duration) *command.
 			country = r.Country // it may have changed its offline keys since it was added
 		}
 	}
-	var keys []string
-	for _, s := range b.Signers {
-		keys = append(keys, s.Verifier)
-	}
+	keys := watchlist.Map(b.Signers, func(s watchlist.FeedSigner) string { return s.Verifier })
 	c, err := feed.Cosigned(q.Cosigned, keys, q.Certificate, n.f.Country, country)
 	if err != nil || c.Feed != n.f.ID || c.Epoch != n.f.Epoch || c.Size > n.f.Size {
 		return nil

@@ -2,9 +2,9 @@ package region
 
 import (
 	"errors"
-	"slices"
 
 	"vigie/cluster/registry"
+	"vigie/watchlist"
 )
 
 // ViewFeeds opens a view of the registry, and returns it with the feeds that it has. Unless that fails, the caller must close the view.
@@ -22,9 +22,5 @@ func ViewFeeds(reg *registry.Store) (*registry.View, []registry.Feed, error) {
 
 // findFeed returns the feed with an id, or nil if there is none or it has ended.
 func findFeed(feeds []registry.Feed, id string) *registry.Feed {
-	at := slices.IndexFunc(feeds, func(f registry.Feed) bool { return string(f.ID) == id && !f.Ended })
-	if at < 0 {
-		return nil
-	}
-	return &feeds[at]
+	return watchlist.FindPointer(feeds, func(f *registry.Feed) bool { return string(f.ID) == id && !f.Ended })
 }

@@ -13,6 +13,7 @@ import (
 	"vigie/cluster/received"
 	"vigie/cluster/registry"
 	"vigie/index/listing"
+	"vigie/internal/wait"
 	"vigie/node/feed/feedserve"
 	"vigie/node/feed/upstream"
 	"vigie/watchlist"
@@ -52,10 +53,8 @@ func (a Partners) Country() (CountryStatus, error) {
 	}
 	out := CountryStatus{Country: own.Country}
 	b, err := registry.Border.Get(a.Registry)
-	if errors.Is(err, watchlist.ErrNotFound) {
-		return out, nil
-	} else if err != nil {
-		return out, err
+	if err != nil {
+		return out, wait.Ignore(err, watchlist.ErrNotFound)
 	}
 	out.SetUp, out.Certified = true, isCertified(b, b.Epoch, 0, a.now().UnixMilli())
 	if out.Certified {
@@ -261,10 +260,8 @@ func (a Partners) Rekey(c watchlist.Country) (command.FeedRekey, error) {
 // Disclosed returns what its owner has disclosed of a partner's entry, none for others.
 func (a Partners) Disclosed(id watchlist.EntryID) ([]DisclosedPart, error) {
 	all, err := registry.DisclosedEntries.Get(a.Registry, id)
-	if errors.Is(err, watchlist.ErrNotFound) {
-		return nil, nil
-	} else if err != nil {
-		return nil, err
+	if err != nil {
+		return nil, wait.Ignore(err, watchlist.ErrNotFound)
 	}
 	out := make([]DisclosedPart, len(all.Parts))
 	for i, p := range all.Parts {

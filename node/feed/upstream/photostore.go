@@ -9,8 +9,9 @@ import (
 	"strings"
 	"sync"
 
-	"vigie/cluster/registry"
+	"vigie/cluster/store/seal"
 	"vigie/internal/durable"
+	"vigie/internal/wait"
 	"vigie/watchlist"
 )
 
@@ -32,7 +33,7 @@ func (k PhotoKey) label() []byte { return []byte("vigie/photo-copy/1/" + k.fileN
 // PhotoStore holds one sealed file for each copy, in a folder that need not exist. It is safe for concurrent use.
 type PhotoStore struct {
 	Dir    string
-	Sealer registry.Sealer
+	Sealer seal.Sealer
 
 	// writing keeps Reseal from missing a copy that is being stored, and from bringing back one that is being erased.
 	writing sync.Mutex
@@ -123,8 +124,5 @@ func (s *PhotoStore) resealCopy(k PhotoKey) error {
 }
 
 func ignoreMissing(err error) error {
-	if errors.Is(err, fs.ErrNotExist) {
-		return nil
-	}
-	return err
+	return wait.Ignore(err, fs.ErrNotExist)
 }

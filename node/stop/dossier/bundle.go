@@ -176,10 +176,7 @@ func Pack(h *Hit, files map[string][]byte, authority []byte, s Signer) ([]byte, 
 	if err != nil {
 		return nil, err
 	}
-	all := maps.Clone(files)
-	if all == nil {
-		all = map[string][]byte{}
-	}
+	all := maps.Collect(maps.All(files))
 	all[pageFile] = page
 	photos := h.Stop.Photos
 	if c := h.Stop.Correction; c != nil {

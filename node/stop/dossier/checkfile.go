@@ -7,6 +7,7 @@ import (
 
 	"vigie/cluster/member/pki"
 	"vigie/cluster/registry"
+	"vigie/watchlist"
 )
 
 // CheckFile keeps nothing of the file. A bad file is a result, and no error.
@@ -29,8 +30,6 @@ func (a Writer) CheckFile(_ context.Context, file []byte) (FileCheck, error) {
 		Country: string(d.Origin.Country), Authority: d.Origin.Authority, Node: cmp.Or(d.Nodes[v.Node], string(v.Node)),
 		MadeBy: cmp.Or(d.Accounts[d.MadeBy], d.MadeBy), MadeAt: d.MadeAt.UTC(), Recipient: d.Recipient,
 	}
-	for _, g := range v.ListGaps().Gaps {
-		out.Gaps = append(out.Gaps, TrailGap{Node: g.Node, Reason: g.Reason, Since: g.Since})
-	}
+	out.Gaps = watchlist.Map(v.ListGaps().Gaps, func(g gap) TrailGap { return TrailGap{Node: g.Node, Reason: g.Reason, Since: g.Since} })
 	return out, nil
 }

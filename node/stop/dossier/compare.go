@@ -25,19 +25,19 @@ func Compare(table *names.Table, t *watchlist.Traveller, e *watchlist.Entry) (ou
 			})
 		}
 	}
-	shownNames := mapAll(t.Names, func(n string) watchlist.Name { return watchlist.Name{Kind: watchlist.NamePrimary, Full: n} })
-	add("name", t.Names, mapAll(e.Names, func(n watchlist.Name) string { return n.Full }),
+	shownNames := watchlist.Map(t.Names, func(n string) watchlist.Name { return watchlist.Name{Kind: watchlist.NamePrimary, Full: n} })
+	add("name", t.Names, watchlist.Map(e.Names, func(n watchlist.Name) string { return n.Full }),
 		judge(score.NewNamesBy(table, shownNames).Compare(e.Names, false)))
 
 	births := unknown
 	if born, err := watchlist.ParsePartialDate(t.Birth); err == nil {
 		births = judge(score.CompareBirth(watchlist.Birth{From: born}, e.Births))
 	}
-	add("birth", []string{t.Birth}, mapAll(e.Births, formatBirth), births)
-	add("birth_place", []string{t.BirthPlace}, mapAll(e.Births, func(b watchlist.Birth) string { return b.Place }),
+	add("birth", []string{t.Birth}, watchlist.Map(e.Births, formatBirth), births)
+	add("birth_place", []string{t.BirthPlace}, watchlist.Map(e.Births, func(b watchlist.Birth) string { return b.Place }),
 		judge(score.CompareBirthPlace(table, t.BirthPlace, e.Births)))
 	add("sex", []string{string(t.Sex)}, []string{string(e.Sex)}, judge(score.CompareSex(t.Sex, e.Sex)))
-	add("nationality", []string{string(t.Nationality)}, mapAll(e.Nationalities, func(c watchlist.Country) string { return string(c) }),
+	add("nationality", []string{string(t.Nationality)}, watchlist.Map(e.Nationalities, func(c watchlist.Country) string { return string(c) }),
 		judge(score.CompareNationality(t.Nationality, e.Nationalities)))
 	add("father", []string{t.Parents.Father}, []string{e.Parents.Father},
 		judge(score.CompareParents(table, watchlist.Parents{Father: t.Parents.Father}, e.Parents, e.Names)))
@@ -45,10 +45,10 @@ func Compare(table *names.Table, t *watchlist.Traveller, e *watchlist.Entry) (ou
 		judge(score.CompareParents(table, watchlist.Parents{Mother: t.Parents.Mother}, e.Parents, e.Names)))
 
 	// An attachment does not say of which type a document is, so another number contradicts nothing.
-	shown := mapAll(t.Documents, func(d watchlist.TravellerDocument) watchlist.Document {
+	shown := watchlist.Map(t.Documents, func(d watchlist.TravellerDocument) watchlist.Document {
 		return watchlist.Document{Type: "other", Number: d.Number, Issuer: d.Issuer}
 	})
-	add("document", mapAll(shown, formatDocument), mapAll(e.Documents, formatDocument),
+	add("document", watchlist.Map(shown, formatDocument), watchlist.Map(e.Documents, formatDocument),
 		judge(score.CompareDocument(shown, e.Documents)))
 	// Only a person can compare these.
 	for _, d := range watchlist.DescriptionDetails {
@@ -87,11 +87,4 @@ func formatDocument(d watchlist.Document) string {
 
 func dropEmpty(in []string) []string {
 	return slices.DeleteFunc(slices.Clone(in), func(s string) bool { return s == "" })
-}
-
-func mapAll[A, B any](in []A, f func(A) B) (out []B) {
-	for _, x := range in {
-		out = append(out, f(x))
-	}
-	return out
 }

@@ -3,6 +3,7 @@ package dossier
 import (
 	"cmp"
 	"encoding/json"
+	"maps"
 	"slices"
 	"time"
 
@@ -72,11 +73,7 @@ func (h *Hit) listUnlogged(lines []line) map[string]int64 {
 			acts[l.Principal]--
 		}
 	}
-	for account, count := range acts {
-		if count <= 0 {
-			delete(lastAt, account)
-		}
-	}
+	maps.DeleteFunc(lastAt, func(account string, _ int64) bool { return acts[account] <= 0 })
 	return lastAt
 }
 
@@ -110,9 +107,7 @@ func (d *Disclosed) DescribeCopies() (notes []string) {
 			note = "Le journal de " + d.nameNode(l.Node) + " est lu dans une copie qui s'arrête au " + formatTime(time.UnixMilli(l.Copy.Until)) +
 				" : ce qui a été fait ensuite sur cette machine n'y figure pas."
 		}
-		if !slices.Contains(notes, note) {
-			notes = append(notes, note)
-		}
+		notes = watchlist.AppendMissing(notes, note)
 	}
 	return notes
 }

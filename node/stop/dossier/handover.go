@@ -84,10 +84,7 @@ func (h *Handover) Instruction() string {
 
 // LaterChanges says what has changed since the arrest.
 func (h *Handover) LaterChanges() (sentences []string) {
-	for _, code := range listLaterChanges(&h.Record) {
-		sentences = append(sentences, h.Word(code))
-	}
-	return sentences
+	return watchlist.Map(listLaterChanges(&h.Record), func(code string) string { return h.Word(code) })
 }
 
 // IsGroundless reports whether the page may only tell what happened, because the record is no ground to hold anybody.

@@ -3,6 +3,7 @@ package dossier
 import (
 	"bytes"
 	"fmt"
+	"slices"
 	"time"
 
 	"vigie/node/audit/evidence"
@@ -76,10 +77,7 @@ func PackJournal(j *Journal, authority []byte, s Signer) ([]byte, error) {
 // Parts describes what was read of each log, according to the replicated checkpoints.
 func (j *Journal) Parts() (out []Part) {
 	for _, l := range j.Logs {
-		p := Part{Node: string(l.Node), Shown: len(l.Events)}
-		if name := j.Nodes[l.Node]; name != "" {
-			p.Node = name
-		}
+		p := Part{Node: j.nameNode(l.Node), Shown: len(l.Events)}
 		for i, c := range l.Checkpoints {
 			if i == 0 {
 				p.First = c.First
@@ -96,10 +94,8 @@ func (j *Journal) Parts() (out []Part) {
 // Sight explains, in French, why an entry was found but not shown to the person who searched. It returns "" if the
 // entry was shown.
 func (l line) Sight(id watchlist.EntryID) string {
-	for _, x := range l.Entries {
-		if x == id {
-			return ""
-		}
+	if slices.Contains(l.Entries, id) {
+		return ""
 	}
 	switch {
 	case id == "":

@@ -142,12 +142,8 @@ func hitPage(h *Hit, files map[string][]byte) ([]byte, error) {
 		return nil, err
 	}
 	v.Lines = foldRefreshes(v.Lines)
-	for i := range v.Lines {
-		if v.Lines[i].Kind == watchlist.AuditSearch && v.Lines[i].Query == h.Record.Encounter.Query {
-			v.Search = &v.Lines[i]
-			break
-		}
-	}
+	isSearch := func(l *line) bool { return l.Kind == watchlist.AuditSearch && l.Query == h.Record.Encounter.Query }
+	v.Search = watchlist.FindPointer(v.Lines, isSearch)
 	for _, f := range slices.Sorted(maps.Keys(files)) {
 		if strings.HasPrefix(f, "photos/") {
 			v.Photos = append(v.Photos, embedPhoto(files[f]))

@@ -99,26 +99,19 @@ func describeCorrection(table *names.Table, a *watchlist.Attachment) *Correction
 	current := a.Current()
 	was, is := Compare(table, &a.Traveller, new(watchlist.Entry)), Compare(table, &current, new(watchlist.Entry))
 	findValues := func(fields []watchlist.FieldComparison, name string) []string {
-		if i := slices.IndexFunc(fields, func(f watchlist.FieldComparison) bool { return f.Field == name }); i >= 0 {
-			return fields[i].Traveller
-		}
-		return nil
+		return watchlist.FindOrZero(fields, func(f watchlist.FieldComparison) bool { return f.Field == name }).Traveller
 	}
-	for _, f := range was {
-		if !slices.Equal(f.Traveller, findValues(is, f.Field)) {
-			c.Original = append(c.Original, f)
-		}
-	}
+	c.Original = watchlist.Filter(was, func(f watchlist.FieldComparison) bool {
+		return !slices.Equal(f.Traveller, findValues(is, f.Field))
+	})
 	for _, f := range is {
 		if findValues(was, f.Field) == nil {
 			c.Original = append(c.Original, watchlist.FieldComparison{Field: f.Field, Agreement: watchlist.AgreementUnknown})
 		}
 	}
-	for _, old := range a.Traveller.Photos {
-		if !slices.ContainsFunc(current.Photos, func(p watchlist.TravellerPhoto) bool { return bytes.Equal(p.Image, old.Image) }) {
-			c.Photos = append(c.Photos, old)
-		}
-	}
+	c.Photos = watchlist.Filter(a.Traveller.Photos, func(old watchlist.TravellerPhoto) bool {
+		return !slices.ContainsFunc(current.Photos, func(p watchlist.TravellerPhoto) bool { return bytes.Equal(p.Image, old.Image) })
+	})
 	return c
 }
 

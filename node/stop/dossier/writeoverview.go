@@ -4,7 +4,6 @@ import (
 	"context"
 
 	"vigie/node/search"
-	"vigie/watchlist"
 	"vigie/watchlist/stop/lifecycle"
 	"vigie/watchlist/stop/stopview"
 )
@@ -20,11 +19,8 @@ func (a Writer) completeView(ctx context.Context, view stopview.View, faces sear
 	if err != nil {
 		return o, err
 	}
-	compare := func(t *watchlist.Traveller, e *watchlist.Entry) []watchlist.FieldComparison {
-		return Compare(a.Spellings(), t, e)
-	}
 	o.Warnings = view.ListWarningsWith(attachment)
-	o.Evidence = view.Weigh(stopview.Papers{Attachment: attachment, Compare: compare})
+	o.Evidence = view.Weigh(stopview.Papers{Attachment: attachment, Compare: a.Compare})
 	for _, w := range view.Warrants[1:] {
 		stop, err := a.describeStop(ctx, &w.Record, w.Entry)
 		if err != nil {

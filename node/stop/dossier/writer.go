@@ -205,22 +205,15 @@ func (a Writer) ReadTrail(ctx context.Context, q JournalDisclosure) (TrailPage, 
 			AuditEvent: l.AuditEvent, Node: l.Node, Refreshes: l.Refreshes, RefreshedAt: l.RefreshedAt,
 		})
 	}
-	for _, g := range trail.Gaps {
-		out.Gaps = append(out.Gaps, TrailGap{Node: g.Node, Reason: g.Reason, Since: g.Since})
-	}
-	for _, p := range j.Parts() {
-		out.Nodes = append(out.Nodes, p.Node)
-	}
+	out.Gaps = watchlist.Map(trail.Gaps, func(g gap) TrailGap { return TrailGap{Node: g.Node, Reason: g.Reason, Since: g.Since} })
+	out.Nodes = watchlist.Map(j.Parts(), func(p Part) string { return p.Node })
 	return out, nil
 }
 
 // ReadGaps tells the API what a file of Dossier or Journal lacks.
 func (Writer) ReadGaps(file []byte) (gaps []TrailGap, _ error) {
 	trail, err := ReadGaps(file)
-	for _, g := range trail.Gaps {
-		gaps = append(gaps, TrailGap{Node: g.Node, Reason: g.Reason, Since: g.Since})
-	}
-	return gaps, err
+	return watchlist.Map(trail.Gaps, func(g gap) TrailGap { return TrailGap{Node: g.Node, Reason: g.Reason, Since: g.Since} }), err
 }
 
 // addEntry adds the entry as it was at the time of the search, and its photos.

@@ -38,7 +38,7 @@ func (r *changeReader) readAfter(from place, limit int) ([]change, error) {
 		all = append(all, describeRecord(&records[i]))
 	}
 	all = slices.DeleteFunc(all, func(c change) bool { return c.ref.Index > applied || !isBefore(from, placeOf(&c)) })
-	slices.SortFunc(all, func(a, b change) int { return comparePlaces(placeOf(&a), placeOf(&b)) })
+	slices.SortFunc(all, func(a, b change) int { return placeOf(&a).Compare(placeOf(&b)) })
 	return all[:min(len(all), limit)], nil
 }
 

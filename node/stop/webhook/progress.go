@@ -1,7 +1,6 @@
 package webhook
 
 import (
-	"cmp"
 	"math"
 	"slices"
 	"sync"
@@ -15,11 +14,7 @@ type place = watchlist.AdjudicationPlace
 
 func placeOf(c *change) place { return place{Index: c.ref.Index, Place: c.ref.Place} }
 
-func comparePlaces(a, b place) int {
-	return cmp.Or(cmp.Compare(a.Index, b.Index), cmp.Compare(a.Place, b.Place))
-}
-
-func isBefore(a, b place) bool { return comparePlaces(a, b) < 0 }
+func isBefore(a, b place) bool { return a.Compare(b) < 0 }
 
 // placeBefore returns the place that immediately precedes a message.
 func placeBefore(m watchlist.WebhookMessage) place {

@@ -162,10 +162,7 @@ func (q *queue) handleFailure(ctx context.Context, a *change, fault *Fault) (pro
 // findAfter returns the first change after from that the receiver has not taken, or nil.
 func (q *queue) findAfter(from place) (*change, error) {
 	list, err := q.changes.readAfter(from, len(q.taken)+1)
-	if i := slices.IndexFunc(list, func(a change) bool { return !q.taken[placeOf(&a)] }); i >= 0 {
-		return &list[i], err
-	}
-	return nil, err
+	return watchlist.FindPointer(list, func(a *change) bool { return !q.taken[placeOf(a)] }), err
 }
 
 // resend tries the next of the messages that were set aside. If it is taken, the one after it is due at once.

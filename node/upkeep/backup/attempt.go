@@ -86,9 +86,7 @@ func (s *Service) readSettingsRevision() uint64 { return s.cfg.Node.Replica.FSM.
 // prepare stores what the backup itself must hold: the prefix of its name, and the public key that a restored cluster goes on with.
 func (s *Service) prepare(state *command.BackupState) error {
 	state.IsUnmade = true
-	if !slices.Contains(state.Prefixes, s.namePrefix()) {
-		state.Prefixes = append(state.Prefixes, s.namePrefix())
-	}
+	state.Prefixes = watchlist.AppendMissing(state.Prefixes, s.namePrefix())
 	isGiven := len(s.listGivenKeys()) > 0
 	if isGiven && state.Key == "" {
 		state.Recipient = "" // It may be lost, and must not come back into use.

@@ -8,6 +8,7 @@ import (
 	"path/filepath"
 
 	"vigie/internal/durable"
+	"vigie/internal/wait"
 )
 
 // syncEvery is how many bytes are copied between two syncs, so that a slow disk is seen to make progress.
@@ -39,9 +40,7 @@ func (dir folderStore) put(ctx context.Context, name string, r io.Reader, _ int6
 			err = errors.Join(f.Sync(), ctx.Err())
 		}
 	}
-	if errors.Is(err, io.EOF) {
-		err = nil
-	}
+	err = wait.Ignore(err, io.EOF)
 	if err := durable.Commit(f, dir.join(name), err); err != nil {
 		return err
 	}

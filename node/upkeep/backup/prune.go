@@ -5,6 +5,8 @@ import (
 	"fmt"
 	"slices"
 	"time"
+
+	"vigie/watchlist"
 )
 
 // deleteOld deletes the whole backups for which isOld holds, and what runs that were killed more than a day ago have left. files
@@ -73,13 +75,8 @@ type expiry struct {
 func (e expiry) findHorizon(files []File) (horizon time.Time) {
 	// The hour allows for backups that begin later on one day than on another.
 	limit := e.now.Add(day + time.Hour - e.keep)
-	times := make([]time.Time, 0, len(files)+len(e.times))
-	for _, f := range files {
-		times = append(times, f.Taken)
-	}
-	for _, at := range e.times {
-		times = append(times, time.UnixMilli(at))
-	}
+	times := watchlist.Map(files, func(f File) time.Time { return f.Taken })
+	times = append(times, watchlist.Map(e.times, time.UnixMilli)...)
 	for _, at := range times {
 		if at.After(horizon) && !at.After(limit) {
 			horizon = at

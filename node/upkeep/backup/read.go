@@ -14,6 +14,7 @@ import (
 	"vigie/cluster/store/blob"
 	"vigie/cluster/store/seal"
 	"vigie/internal/hint"
+	"vigie/internal/wait"
 	"vigie/node/audit/evidence"
 	"vigie/node/upkeep/offline"
 )
@@ -126,11 +127,8 @@ func (a *Archive) Records(add func(registry.Record) error) (registry.State, erro
 	}
 	for {
 		rec, err := r.Next()
-		if errors.Is(err, io.EOF) {
-			return st, nil
-		}
 		if err != nil {
-			return st, err
+			return st, wait.Ignore(err, io.EOF)
 		}
 		if err := add(rec); err != nil {
 			return st, err

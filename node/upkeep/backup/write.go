@@ -35,8 +35,6 @@ type Options struct {
 	// Version is the program's, for the manifest; Now the time of the backup.
 	Version string
 	Now     time.Time
-	// Progress is told how many blobs are written; nil for none.
-	Progress func(done, total int)
 	// Lacking, when not nil, allows a backup without the blobs that are missing or damaged here, and
 	// is told of each with a record that refers to it: an entry's id, or what else it is.
 	Lacking func(record string, id watchlist.BlobID)
@@ -223,7 +221,7 @@ func (b *writer) leaveOut(ctx context.Context, wanted map[watchlist.BlobID]strin
 
 // files writes the blobs and the audit logs.
 func (b *writer) files(ctx context.Context, blobs []watchlist.BlobID) error {
-	for i, id := range blobs {
+	for _, id := range blobs {
 		if err := ctx.Err(); err != nil {
 			return fmt.Errorf("back up: %w", err)
 		}
@@ -233,9 +231,6 @@ func (b *writer) files(ctx context.Context, blobs []watchlist.BlobID) error {
 		}
 		if err := b.file(prefixBlob+string(id), plain); err != nil {
 			return err
-		}
-		if b.opt.Progress != nil {
-			b.opt.Progress(i+1, len(blobs))
 		}
 	}
 	for _, f := range b.src.audit {

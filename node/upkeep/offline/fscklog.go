@@ -1,6 +1,7 @@
 package offline
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
 	"errors"
@@ -20,6 +21,7 @@ import (
 
 	"vigie/cluster/registry"
 	"vigie/cluster/store/disk"
+	"vigie/watchlist"
 )
 
 // maxSegment bounds the file of one segment that is read into memory: 16 MiB and one
@@ -166,9 +168,7 @@ func (c *checker) checkSegments(ctx context.Context, l *raftLog) error {
 			return ctx.Err()
 		}
 		if lo, hi := max(info.MinIndex, info.BaseIndex), next; lo < hi {
-			if l.first == 0 {
-				l.first = lo
-			}
+			l.first = cmp.Or(l.first, lo)
 			l.last = hi - 1
 		}
 	}
@@ -204,9 +204,7 @@ func (c *checker) tailSegment(where string, info types.SegmentInfo, s *segScan, 
 // strayFiles notes log files that the list does not name: raft-wal removes them.
 func (c *checker) strayFiles(l *raftLog) error {
 	known := append([]string{metadb.FileName, "snapshots"}, disk.Files()...)
-	for _, s := range l.list {
-		known = append(known, segment.FileName(s))
-	}
+	known = append(known, watchlist.Map(l.list, segment.FileName)...)
 	files, err := os.ReadDir(l.dir)
 	if err != nil {
 		return fmt.Errorf("list raft folder: %w", err)

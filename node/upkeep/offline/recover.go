@@ -173,11 +173,7 @@ func (r *recovery) begun(ctx context.Context, dir datadir.Layout, cfg *cluster.C
 		return true, err
 	}
 	voters, there := 1, 0 // this node was one, as a rule
-	for _, m := range r.Plan.Members {
-		if m.Role == watchlist.NodeVoter {
-			voters++
-		}
-	}
+	voters += watchlist.Count(r.Plan.Members, func(m RecoverMember) bool { return m.Role == watchlist.NodeVoter })
 	for _, a := range answers {
 		if errors.Is(a.err, errDistrusted) {
 			return true, fmt.Errorf("%w: %s (%s) answers, but %w. If that is right, %s", ErrQuorumLives, a.member.Name, a.member.ID,

@@ -255,11 +255,9 @@ func missingPhotos(dir datadir.Layout, p *planner) (n int, err error) {
 		if err != nil {
 			return 0, fmt.Errorf("reading the entries: %w", err)
 		}
-		for _, id := range replica.AppendPhotos(nil, e, p.id.Setup.Origin.Country) {
-			if !blobs.Has(id) {
-				n++
-			}
-		}
+		n += watchlist.Count(replica.AppendPhotos(nil, e, p.id.Setup.Origin.Country), func(id watchlist.BlobID) bool {
+			return !blobs.Has(id)
+		})
 	}
 	return n, nil
 }

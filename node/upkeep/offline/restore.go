@@ -22,6 +22,7 @@ import (
 	"vigie/cluster/store/datadir"
 	"vigie/cluster/store/seal"
 	"vigie/internal/durable"
+	"vigie/internal/wait"
 	"vigie/node/audit/evidence"
 	"vigie/node/stop"
 	"vigie/watchlist"
@@ -297,10 +298,8 @@ func (c *lostCluster) listCommands(backup, now time.Time, keepsAccess bool) (out
 // restoreCopies moves a backup's copies of other machines' logs to their place, under the new node's key.
 func restoreCopies(ctx context.Context, dir datadir.Layout, id *datadir.Identity, log *slog.Logger) error {
 	err := os.Rename(filepath.Join(dir.AuditBefore(), evidence.BackupFolder), dir.AuditCopies())
-	if errors.Is(err, os.ErrNotExist) {
-		return nil
-	} else if err != nil {
-		return err
+	if err != nil {
+		return wait.Ignore(err, os.ErrNotExist)
 	}
 	key, err := id.NodeKey.Merge(id.AuditBeforeKey)
 	if err != nil {

@@ -89,6 +89,5 @@ func proves(ctx context.Context, t *transport.Transport, id watchlist.NodeID) bo
 	client, done := t.PinnedClient()
 	defer done()
 	_, err := transport.RoundTrip(ctx, client, http.MethodPost, id, upkeep.PathAuthority, nil, transport.MaxReply)
-	var unheard *transport.CallError
-	return !errors.As(err, &unheard)
+	return !errors.As(err, new(*transport.CallError))
 }

@@ -55,11 +55,7 @@ func KeepShutOut(held, sent []watchlist.PostAccount) []watchlist.PostAccount {
 	orders := slices.DeleteFunc(slices.Clone(sent), func(a watchlist.PostAccount) bool {
 		return watchlist.FindPostAccount(held, a.ID).Disabled
 	})
-	for _, a := range held {
-		if a.Disabled {
-			orders = append(orders, a)
-		}
-	}
+	orders = append(orders, watchlist.Filter(held, func(a watchlist.PostAccount) bool { return a.Disabled })...)
 	return orders
 }
 

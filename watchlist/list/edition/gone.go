@@ -91,7 +91,7 @@ func listGone(lines, members []*person, shared map[watchlist.EntryID]bool, taken
 	}
 	doubts := newDoubter(lines)
 	// A file that has nobody of the list is more likely the wrong file.
-	doubtsAbsence := len(filter(members, isSingle)) == len(members)
+	doubtsAbsence := len(watchlist.Filter(members, isSingle)) == len(members)
 	byEntry := make(map[watchlist.EntryID][]*person, len(lines))
 	byName := sync.OnceValue(func() map[string][]*person { return groupByName(lines) })
 	for _, l := range lines {
@@ -155,7 +155,7 @@ func closeLifted(lines []*person) {
 // named list, has somebody else who wants it.
 func listClosedOutside(lines, outside []*person, name string, takenOff *takenoff.Index) []Gone {
 	doubted, isChosen := map[watchlist.EntryID]bool{}, name != "" && !listfile.IsProposedName(name)
-	closed := filter(outside, func(e *person) bool {
+	closed := watchlist.Filter(outside, func(e *person) bool {
 		l := e.partner
 		return l != nil && l.line.State == listfile.LineClosed && (!l.ownCase || l.reference == e.reference)
 	})

@@ -94,7 +94,7 @@ func (m *matcher) matchNew(l *person, match listfile.Match) listfile.Match {
 	if l.line.State == listfile.LineWanted && l.line.Answer != listfile.AnswerOther {
 		namesakes := m.byCase[l.name+"|"+l.reference]
 		// Namesakes are common, and a case that the whole file gets by default does not tell them apart.
-		single := filter(namesakes, func(e *person) bool {
+		single := watchlist.Filter(namesakes, func(e *person) bool {
 			mayBeCorrected := haveNearBirths(l.birth, e.birth) && (l.hasBirthday() || e.hasBirthday())
 			return isSingle(e) && (l.ownCase || mayBeCorrected)
 		})

@@ -3,6 +3,8 @@ package edition
 import (
 	"slices"
 	"strings"
+
+	"vigie/watchlist"
 )
 
 // rule pairs a line and an entry that have a key in common and fit, if neither fits another.
@@ -96,7 +98,7 @@ func withinCase(rules []rule) (narrowed []rule) {
 // pair applies rules, one after the other, to the lines and entries that have no partner yet.
 func pair(lines, entries []*person, rules []rule) {
 	for _, r := range rules {
-		single := filter(entries, isSingle)
+		single := watchlist.Filter(entries, isSingle)
 		byKey := make(map[string][]*person, len(single))
 		for _, e := range single {
 			for _, key := range r.keys(e) {
@@ -104,7 +106,7 @@ func pair(lines, entries []*person, rules []rule) {
 			}
 		}
 		if len(byKey) > 0 {
-			r.apply(filter(lines, isSingle), byKey)
+			r.apply(watchlist.Filter(lines, isSingle), byKey)
 		}
 	}
 }
@@ -139,12 +141,3 @@ func (r rule) apply(lines []*person, byKey map[string][]*person) {
 }
 
 func isSingle(p *person) bool { return p.partner == nil }
-
-func filter(all []*person, keep func(*person) bool) (kept []*person) {
-	for _, p := range all {
-		if keep(p) {
-			kept = append(kept, p)
-		}
-	}
-	return kept
-}

@@ -72,15 +72,15 @@ func Recognise(
 	open := pairSurely(lines, live, merged, source, takenOff)
 	standingOf := findStandings(live, source, len(lines))
 	isMember := func(e *person) bool { return standingOf(e) == member }
-	members := filter(live, isMember)
+	members := watchlist.Filter(live, isMember)
 	pair(lines, members, withinCase(correctionRules))
 	pair(open, members, correctionRules)
-	members = slices.Concat(filter(merged, isMember), members)
+	members = slices.Concat(watchlist.Filter(merged, isMember), members)
 	listed, shared := make(map[watchlist.EntryID]bool, len(members)), map[watchlist.EntryID]bool{}
 	for _, e := range members {
 		listed[e.entry.ID] = true
 	}
-	for _, e := range filter(live, func(e *person) bool { return e.entry.IsPart && !isMember(e) }) {
+	for _, e := range watchlist.Filter(live, func(e *person) bool { return e.entry.IsPart && !isMember(e) }) {
 		shared[e.entry.ID] = true
 	}
 	m := newMatcher(lines, members, live, listed, name)
@@ -91,13 +91,13 @@ func Recognise(
 			matches = append(matches, match)
 		}
 	}
-	for _, e := range filter(live, func(e *person) bool { return isSingle(e) && standingOf(e) == guest && !listed[e.entry.ID] }) {
+	for _, e := range watchlist.Filter(live, func(e *person) bool { return isSingle(e) && standingOf(e) == guest && !listed[e.entry.ID] }) {
 		members, shared[e.entry.ID] = append(members, e), true
 	}
 	if name != "" {
-		members = append(members, filter(live, func(e *person) bool { return e.entry.HasLostSource })...)
+		members = append(members, watchlist.Filter(live, func(e *person) bool { return e.entry.HasLostSource })...)
 	}
-	outside := filter(live, func(e *person) bool { return !listed[e.entry.ID] && (name == "" || !e.entry.HasLostSource) })
+	outside := watchlist.Filter(live, func(e *person) bool { return !listed[e.entry.ID] && (name == "" || !e.entry.HasLostSource) })
 	gone = keepDoubted(listGone(lines, members, shared, takenOff, isExcerpt), m.doubts)
 	return matches, append(gone, listClosedOutside(lines, outside, name, takenOff)...)
 }
@@ -105,10 +105,10 @@ func Recognise(
 // pairSurely pairs lines and entries by sureRules. Each warrant gets the line of its own case first. It returns the lines that may
 // correct the case of an entry, which a line of a case that was taken off may not.
 func pairSurely(lines, live, merged []*person, source watchlist.Source, takenOff *takenoff.Index) (open []*person) {
-	own := filter(live, func(e *person) bool { return e.entry.Source == source })
+	own := watchlist.Filter(live, func(e *person) bool { return e.entry.Source == source })
 	pairLines := func(lines []*person, rules []rule, groups ...[]*person) {
 		// A line that keeps its person on the list comes before one that closes the same person.
-		kept := filter(lines, func(l *person) bool { return l.line.State != listfile.LineClosed })
+		kept := watchlist.Filter(lines, func(l *person) bool { return l.line.State != listfile.LineClosed })
 		for _, some := range [][]*person{kept, lines} {
 			for _, entries := range groups {
 				pair(some, entries, rules)
@@ -116,8 +116,8 @@ func pairSurely(lines, live, merged []*person, source watchlist.Source, takenOff
 		}
 	}
 	pairLines(lines, withinCase(sureRules), own)
-	pairLines(lines, withinCase(sureRules), filter(live, func(e *person) bool { return e.entry.Source == watchlist.Source{} }))
-	open = filter(lines, func(l *person) bool { return isSingle(l) && !takenOff.HasCase(makeRow(l.line)) })
+	pairLines(lines, withinCase(sureRules), watchlist.Filter(live, func(e *person) bool { return e.entry.Source == watchlist.Source{} }))
+	open = watchlist.Filter(lines, func(l *person) bool { return isSingle(l) && !takenOff.HasCase(makeRow(l.line)) })
 	pairLines(open, sureRules, own)
 	pairLines(lines, withinCase(sureRules), live)
 	// A corrected row belongs to its own list's warrant, even if another list has the person under the new details.
@@ -125,7 +125,7 @@ func pairSurely(lines, live, merged []*person, source watchlist.Source, takenOff
 	// A merged entry as a whole takes no line of a further case, which would be lost in it.
 	pairLines(open, sureRules, live)
 	pairLines(lines, withinCase(sureRules), merged)
-	pairLines(filter(open, func(l *person) bool { return !l.ownCase }), sureRules, merged)
+	pairLines(watchlist.Filter(open, func(l *person) bool { return !l.ownCase }), sureRules, merged)
 	return open
 }
 

@@ -4,16 +4,15 @@ import (
 	"reflect"
 	"slices"
 	"strings"
+
+	"vigie/watchlist"
 )
 
 // Repair puts the sound value back wherever sent has only a damaged form of it, and names those fields. sent must share no list with
 // another version. Only a table has numbers and dates that a spreadsheet has retyped.
 func Repair[T any](sent, sound *T, fields Fields, isTable bool) (repaired []string) {
 	for _, name := range Diff(sent, sound, fields) {
-		var known []string
-		for _, text := range appendTexts(nil, getField(sound, fields[name])) {
-			known = append(known, text.String())
-		}
+		known := watchlist.Map(appendTexts(nil, getField(sound, fields[name])), reflect.Value.String)
 		for _, text := range appendTexts(nil, getField(sent, fields[name])) {
 			if mended := repairText(text.String(), known, isTable); mended != text.String() {
 				text.SetString(mended)

@@ -5,6 +5,7 @@ import (
 	"iter"
 	"maps"
 	"math"
+	"slices"
 	"strings"
 	"unique"
 
@@ -92,10 +93,8 @@ func (s *Sieve) EachKey() iter.Seq[uint32] { return maps.Keys(s.keys) }
 
 // Takes reports whether an entry that has not ended must be read.
 func (s *Sieve) Takes(making unique.Handle[Making], keys []uint32) bool {
-	for _, key := range keys {
-		if s.keys[key] {
-			return true
-		}
+	if slices.ContainsFunc(keys, func(key uint32) bool { return s.keys[key] }) {
+		return true
 	}
 	if making == s.refused {
 		return false

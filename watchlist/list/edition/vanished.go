@@ -28,7 +28,7 @@ func listStrays(lines, members []*person, listed map[watchlist.EntryID]bool) (fr
 			fresh = append(fresh, l)
 		}
 	}
-	return fresh, filter(members, func(e *person) bool { return !hasLine[e.entry.ID] })
+	return fresh, watchlist.Filter(members, func(e *person) bool { return !hasLine[e.entry.ID] })
 }
 
 // pairAnswered pairs the lines of which somebody has said that they are the person of a vanished entry.

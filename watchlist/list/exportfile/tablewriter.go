@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"vigie/internal/lazyregexp"
+	"vigie/watchlist"
 	"vigie/watchlist/list/field"
 	"vigie/watchlist/sheet"
 )
@@ -30,10 +31,7 @@ func NewTableWriter(w io.Writer, format Format, language string, columns []sheet
 	if _, err := io.WriteString(w, "\ufeff"); err != nil {
 		return table, err
 	}
-	headers := make([]any, len(columns))
-	for i, c := range columns {
-		headers[i] = c.Header
-	}
+	headers := watchlist.Map(columns, func(c sheet.Column) any { return c.Header })
 	return table, table.WriteRow(headers)
 }
 

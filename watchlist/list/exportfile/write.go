@@ -122,16 +122,10 @@ func writeReviewSheet(w io.Writer, entries iter.Seq2[*watchlist.Entry, error], o
 const packedWidth = 30
 
 func listColumns(fields []field.Field) (columns []sheet.Column) {
-	for _, f := range fields {
-		columns = append(columns, sheet.Column{Header: f.Header(), Width: packedWidth})
-	}
-	return columns
+	return watchlist.Map(fields, func(f field.Field) sheet.Column { return sheet.Column{Header: f.Header(), Width: packedWidth} })
 }
 
 func formatRow(columns []field.Field, l *Line) []any {
-	cells, record := make([]any, len(columns)), l.toRecord()
-	for i, c := range columns {
-		cells[i] = c.Format(record)
-	}
-	return cells
+	record := l.toRecord()
+	return watchlist.Map(columns, func(c field.Field) any { return c.Format(record) })
 }

@@ -27,11 +27,7 @@ func codesColumn[T ~string](name string, field func(*Record) *[]T, restore func(
 	return Field{
 		Key: name,
 		Format: func(r *Record) string {
-			var codes []string
-			for _, code := range *field(r) {
-				codes = append(codes, string(code))
-			}
-			return strings.Join(codes, ", ")
+			return strings.Join(watchlist.Map(*field(r), func(code T) string { return string(code) }), ", ")
 		},
 		Restore: func(r *Record, text string) error {
 			codes, err := restore(text)
@@ -46,11 +42,7 @@ func linesColumn(name string, field func(*Record) *[]string) Field {
 	return Field{
 		Key: name,
 		Format: func(r *Record) string {
-			var lines []string
-			for _, text := range *field(r) {
-				lines = append(lines, escapeText(text, "\n"))
-			}
-			return strings.Join(lines, "\n")
+			return strings.Join(watchlist.Map(*field(r), func(text string) string { return escapeText(text, "\n") }), "\n")
 		},
 		Restore: func(r *Record, text string) error {
 			for line := range strings.Lines(text) {

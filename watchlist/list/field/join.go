@@ -41,15 +41,6 @@ func (s Set) FindChanged(e, row *watchlist.Entry) (changed Set) {
 	return changed
 }
 
-func addMissing[T comparable](list, more []T) []T {
-	for _, x := range more {
-		if !slices.Contains(list, x) {
-			list = append(list, x)
-		}
-	}
-	return list
-}
-
 // addNames keeps the primary name of e, so the row's becomes an alias.
 func addNames(e, row *entry) {
 	for _, n := range row.Names {
@@ -90,5 +81,5 @@ func addFacts(e, row *entry)       { e.Facts = addLines(e.Facts, row.Facts) }
 func addAssessments(e, row *entry) { e.Assessments = addLines(e.Assessments, row.Assessments) }
 
 func addLines(text, more string) string {
-	return strings.Join(addMissing(splitFacts(text), splitFacts(more)), "\n")
+	return strings.Join(watchlist.AppendMissing(splitFacts(text), splitFacts(more)...), "\n")
 }

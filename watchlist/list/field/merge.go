@@ -112,7 +112,7 @@ func keepBirthPlaces(e, stored *entry) {
 	lines := splitFacts(e.Facts)
 	for _, birth := range stored.Births {
 		if birth.Place != "" {
-			lines = addMissing(lines, []string{"place of birth : " + birth.Place})
+			lines = watchlist.AppendMissing(lines, "place of birth : "+birth.Place)
 		}
 	}
 	e.Facts = strings.Join(lines, "\n")

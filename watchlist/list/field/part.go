@@ -126,12 +126,12 @@ func listPart[T comparable](key string, list func(*entry) *[]T) Part {
 		IsSet: func(e *entry) bool { return len(*list(e)) > 0 },
 		Merge: func(e, row *entry, how Mode) {
 			if how.Adds {
-				*list(e) = addMissing(*list(e), *list(row))
+				*list(e) = watchlist.AppendMissing(*list(e), *list(row)...)
 			} else {
 				*list(e) = slices.Clone(*list(row))
 			}
 		},
-		Add: func(e, row *entry) { *list(e) = addMissing(*list(e), *list(row)) },
+		Add: func(e, row *entry) { *list(e) = watchlist.AppendMissing(*list(e), *list(row)...) },
 	}
 }
 

@@ -12,6 +12,7 @@ import (
 	"time"
 	"unicode/utf8"
 
+	"vigie/watchlist"
 	"vigie/watchlist/roster"
 	"vigie/watchlist/sheet"
 )
@@ -182,18 +183,9 @@ func (m *Mapping) openTable(b []byte) (*sheet.Table, map[string]int, error) {
 
 // locateColumns lists columns with the lines of the mapping that name them, in the mapping's order.
 func (m *Mapping) locateColumns(columns []string) string {
-	var named []*Source
-	for _, s := range m.sources() {
-		if slices.Contains(columns, s.Column) {
-			named = append(named, s)
-		}
-	}
+	named := watchlist.Filter(m.sources(), func(s *Source) bool { return slices.Contains(columns, s.Column) })
 	slices.SortStableFunc(named, func(a, b *Source) int { return a.line - b.line })
-	text := make([]string, len(named))
-	for i, s := range named {
-		text[i] = fmt.Sprintf("%q (mapping line %d)", s.Column, s.line)
-	}
-	return strings.Join(text, ", ")
+	return strings.Join(watchlist.Map(named, func(s *Source) string { return fmt.Sprintf("%q (mapping line %d)", s.Column, s.line) }), ", ")
 }
 
 // Problems is everything that is wrong in one line.
@@ -201,11 +193,7 @@ type Problems []Problem
 
 // Error implements error, one problem a line.
 func (p Problems) Error() string {
-	lines := make([]string, len(p))
-	for i, x := range p {
-		lines[i] = x.Error()
-	}
-	return strings.Join(lines, "\n")
+	return strings.Join(watchlist.Map(p, Problem.Error), "\n")
 }
 
 // sources lists every source of the mapping.

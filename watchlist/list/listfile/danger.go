@@ -38,9 +38,7 @@ func (v *reviewer) listDangerTexts(row *roster.Row) (texts []string) {
 		}
 	}
 	for _, field := range dangerFields {
-		for _, text := range row.Texts(field) {
-			texts = append(texts, readUnderHeader(text))
-		}
+		texts = append(texts, watchlist.Map(row.Texts(field), readUnderHeader)...)
 	}
 	for _, text := range row.Remarks {
 		texts = append(texts, text.Value)
@@ -89,11 +87,7 @@ func addDangers(e *watchlist.Entry, texts []string, isPublished bool) {
 			if isPublished && (!d.SaysDangerous || len(d.Warnings) == 0) {
 				continue
 			}
-			for _, w := range d.Warnings {
-				if !slices.Contains(e.Warnings, w) {
-					e.Warnings = append(e.Warnings, w)
-				}
-			}
+			e.Warnings = watchlist.AppendMissing(e.Warnings, d.Warnings...)
 			words := shorten(strings.Map(dropControl, d.Words), watchlist.MaxShort-1)
 			isKnown := slices.ContainsFunc(e.Caveats, func(caveat string) bool { return repeatsCaveat(caveat, words) })
 			if words != "" && !isKnown && len(e.Caveats) < watchlist.MaxCaveats {

@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"vigie/internal/lazyregexp"
+	"vigie/watchlist"
 	"vigie/watchlist/cell"
 )
 
@@ -49,9 +50,7 @@ func joinWords(text string) string { return strings.Join(cell.Words(text), " ") 
 
 // addDoubt notes a doubt with the source's words that raise it, if there are any.
 func (p *ForeignPerson) addDoubt(doubt *cell.Error, words ...string) {
-	if !slices.Contains(p.Doubts, doubt) {
-		p.Doubts = append(p.Doubts, doubt)
-	}
+	p.Doubts = watchlist.AppendMissing(p.Doubts, doubt)
 	if p.quotes == nil {
 		p.quotes = map[*cell.Error][]string{}
 	}

@@ -28,10 +28,7 @@ func readInterpolXML(text []byte, opt *ForeignOptions) (*ForeignFile, error) {
 		return nil, err
 	}
 	readSubject(p, description.find("RecordSubject"))
-	var codes []string
-	for _, code := range description.findAll("OffenceDescriptionCode") {
-		codes = append(codes, code.readText())
-	}
+	codes := watchlist.Map(description.findAll("OffenceDescriptionCode"), (*element).readText)
 	p.setOffence(codes, description.get("OffenceDescriptionText"), description.get("ExpirationDate"))
 	p.judgeTransaction(root.get("TransactionCategoryCode"), description.join("; ", "CivilDescriptionCode", "CivilDescriptionText"))
 	keepOtherElements(p, description)

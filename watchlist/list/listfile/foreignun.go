@@ -22,9 +22,8 @@ func readUN(text []byte, opt *ForeignOptions) (*ForeignFile, error) {
 			return nil, err
 		}
 		// A reference such as LYi.026 begins with its regime, which is the same in all of the list's languages.
-		if p.List, _, _ = strings.Cut(p.ID, "."); !slices.Contains(f.Lists, p.List) {
-			f.Lists = append(f.Lists, p.List)
-		}
+		p.List, _, _ = strings.Cut(p.ID, ".")
+		f.Lists = watchlist.AppendMissing(f.Lists, p.List)
 		readIndividual(p, individual)
 		readRemarks(p, individual)
 	}

@@ -7,6 +7,7 @@ import (
 	"io"
 	"strings"
 
+	"vigie/watchlist"
 	"vigie/watchlist/sheet"
 )
 
@@ -90,10 +91,7 @@ func (e *element) readText() string {
 	if e == nil {
 		return ""
 	}
-	parts := []string{string(e.text)}
-	for _, child := range e.children {
-		parts = append(parts, child.readText())
-	}
+	parts := append([]string{string(e.text)}, watchlist.Map(e.children, (*element).readText)...)
 	return tidy(strings.Join(parts, " "))
 }
 

@@ -11,6 +11,7 @@ import (
 	"strings"
 	"time"
 
+	"vigie/watchlist"
 	"vigie/watchlist/cell"
 	"vigie/watchlist/docnum"
 	"vigie/watchlist/list/exportfile"
@@ -292,8 +293,7 @@ func loadBook(file []byte, opt *Options) (*sheet.Book, error) {
 // readTable reads the book's rows and says how.
 func (l *List) readTable(book *sheet.Book, opt *Options) error {
 	table, err := roster.ReadBook(book, opt.Options)
-	var bad roster.Problem
-	if errors.As(err, &bad) && bad.Code == roster.CodeChooseSheet {
+	if bad, ok := errors.AsType[roster.Problem](err); ok && bad.Code == roster.CodeChooseSheet {
 		l.Sheets, l.Question = table.Sheets, &Problem{Code: bad.Code, Detail: bad.Detail}
 		return nil
 	} else if errors.As(err, &bad) {
@@ -335,11 +335,7 @@ func (l *List) hasColumn(fields ...roster.Field) bool {
 
 // requireFields asks for the required fields that neither the file nor Options.Set has.
 func (l *List) requireFields(opt *Options, fields ...string) {
-	for _, field := range fields {
-		if opt.Set[field] == "" {
-			l.Missing = append(l.Missing, field)
-		}
-	}
+	l.Missing = append(l.Missing, watchlist.Filter(fields, func(field string) bool { return opt.Set[field] == "" })...)
 	if l.Missing != nil {
 		l.Question = &Problem{Code: CodeFieldsMissing, Detail: "the file does not say " + strings.Join(l.Missing, ", ") + ": " +
 			"set each for all lines"}

@@ -170,8 +170,7 @@ func mappingError(path string, err error) error {
 		return fmt.Errorf("%s: the mapping is empty", path)
 	}
 	texts := []string{err.Error()}
-	var te *yaml.TypeError
-	if errors.As(err, &te) {
+	if te, ok := errors.AsType[*yaml.TypeError](err); ok {
 		texts = te.Errors
 	}
 	for i, t := range texts {
@@ -196,10 +195,8 @@ func (m *Mapping) check() error {
 	if len(m.Names) == 0 && len(m.Documents) == 0 && !m.Photos.isSet() {
 		return errors.New(" map names, documents or photos: an entry needs one of them")
 	}
-	for _, n := range m.Names {
-		if !n.Full.isSet() && !n.Surname.isSet() && !n.Given.isSet() {
-			return errors.New(" a name needs full, or surname and given")
-		}
+	if slices.ContainsFunc(m.Names, func(n NameMap) bool { return !n.Full.isSet() && !n.Surname.isSet() && !n.Given.isSet() }) {
+		return errors.New(" a name needs full, or surname and given")
 	}
 	for _, f := range requiredFields {
 		if !m.compile()[f].isSet() {

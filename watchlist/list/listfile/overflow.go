@@ -45,10 +45,7 @@ func cutList[T any](o *overflow, pointer string, list []T, limit int, format fun
 	if len(list) <= limit {
 		return list
 	}
-	var rest []string
-	for _, value := range list[limit:] {
-		rest = append(rest, format(value))
-	}
+	rest := watchlist.Map(list[limit:], format)
 	o.pointers = append(o.pointers, pointer)
 	o.texts = append(o.texts, strings.Join(rest, "; "))
 	return list[:limit]

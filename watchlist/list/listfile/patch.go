@@ -34,11 +34,8 @@ func (u *PartialUpdate) Apply(stored, row *watchlist.Entry) (_ *watchlist.Entry,
 }
 
 // ListWholeFields returns the fields of EntryInput that the update touches. Earlier releases know no smaller parts.
-func (u *PartialUpdate) ListWholeFields() (fields []string) {
-	for _, key := range u.Fields {
-		fields = append(fields, field.NameWhole(key))
-	}
-	return slices.Compact(fields)
+func (u *PartialUpdate) ListWholeFields() []string {
+	return slices.Compact(watchlist.Map(u.Fields, field.NameWhole))
 }
 
 // listStatedFields returns what the file itself says of a record, before the record gets its defaults. A column replaces its part

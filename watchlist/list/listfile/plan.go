@@ -220,9 +220,7 @@ func (l *List) ask(s *Step, question Hold, saysOver bool) {
 	if l.holds[question.ID] == nil {
 		l.holds[question.ID] = &question
 	}
-	if hold := l.holds[question.ID]; !slices.Contains(s.Holds, hold) {
-		s.Holds = append(s.Holds, hold)
-	}
+	s.Holds = watchlist.AppendMissing(s.Holds, l.holds[question.ID])
 	if saysOver {
 		s.setState(stateHeldAsOver)
 	} else if !s.state.isHeld() {

@@ -52,10 +52,5 @@ func (l *List) findRepeatedNames(opt *Options) *Hold {
 
 // findUnreadName returns an unread cell of a row that looks like a name, or "".
 func findUnreadName(row *roster.Row) string {
-	for _, text := range row.Texts(roster.Unused) {
-		if nameShape.MatchString(text.Value) {
-			return text.Value
-		}
-	}
-	return ""
+	return watchlist.FindOrZero(row.Texts(roster.Unused), func(text roster.Text) bool { return nameShape.MatchString(text.Value) }).Value
 }

@@ -41,9 +41,7 @@ func markEntry(e *watchlist.Entry) (marks []string) {
 
 // markRow returns the marks to look for, the surest first. A name alone counts only if the row or the entry has no birth.
 func markRow(row Row) (marks []string) {
-	for _, id := range row.SourceIDs {
-		marks = append(marks, idMark+id)
-	}
+	marks = watchlist.Map(row.SourceIDs, func(id string) string { return idMark + id })
 	for _, number := range row.Documents {
 		marks = append(marks, markDocument(number)...)
 	}

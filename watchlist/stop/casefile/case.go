@@ -76,9 +76,7 @@ func (f *Facts) listStops(now int64) (stops []*Stop) {
 	arrests := map[watchlist.EntryID][]watchlist.Arrest{}
 	for _, x := range f.Arrests {
 		id := f.FindAlert(x.Entry).ID
-		if !slices.Contains(arrests[id], x) {
-			arrests[id] = append(arrests[id], x)
-		}
+		arrests[id] = watchlist.AppendMissing(arrests[id], x)
 	}
 	for i := range f.Reports {
 		if r := &f.Reports[i]; r.Verdict != "" && isNew(r.ID) {

@@ -41,7 +41,7 @@ func FindAttention(a *watchlist.Adjudication, now int64) watchlist.Attention {
 // mustTellAuthority reports whether a record has news for the authority that has taken the person over. Recording the handover on
 // that record says that the authority was told.
 func mustTellAuthority(a *watchlist.Adjudication) bool {
-	last := findLastFollowUp(a)
+	last := watchlist.Last(a.FollowUps)
 	switch ground := findGround(a); {
 	case ground == Ended:
 		return isInCustody(a)
@@ -58,7 +58,7 @@ func mustTellAuthority(a *watchlist.Adjudication) bool {
 
 // hasOpenConflict reports whether a post has closed a case alone, and nobody has acted on what it did not know.
 func hasOpenConflict(a *watchlist.Adjudication) bool {
-	last := findLastFollowUp(a)
+	last := watchlist.Last(a.FollowUps)
 	hasActedSince := a.ConflictAt != 0 && last.At > a.ConflictAt
 	isNews := isLastWordKept(a) || a.ConflictAt > max(last.At, a.Steps[len(a.Steps)-1].At)
 	return a.Conflict != "" && a.Status != watchlist.VerdictPossible && isNews && !hasActedSince
@@ -66,7 +66,7 @@ func hasOpenConflict(a *watchlist.Adjudication) bool {
 
 // isLastWordKept reports whether a record's last verdict or measure came from an outbox.
 func isLastWordKept(a *watchlist.Adjudication) bool {
-	step, measure := a.Steps[len(a.Steps)-1], findLastFollowUp(a)
+	step, measure := a.Steps[len(a.Steps)-1], watchlist.Last(a.FollowUps)
 	if measure.At >= step.At {
 		return measure.ID != ""
 	}

@@ -17,7 +17,7 @@ const impliedReferral = "implied-referral"
 // does not change their order.
 func (s Stop) DateNext(now int64) int64 {
 	for _, l := range s {
-		now = max(now, findLastFollowUp(l.Record).At)
+		now = max(now, watchlist.Last(l.Record.FollowUps).At)
 		for _, step := range l.Record.Steps {
 			now = max(now, step.At)
 		}
@@ -102,12 +102,7 @@ func areOfOneEdgePost(account, other string) bool {
 
 // countConfirmed counts all confirmations that a record has heard of, also those that no longer count.
 func countConfirmed(a *watchlist.Adjudication) (count int) {
-	for _, step := range a.Steps {
-		if step.Verdict == watchlist.VerdictConfirmed {
-			count++
-		}
-	}
-	return count
+	return watchlist.Count(a.Steps, func(step watchlist.VerdictStep) bool { return step.Verdict == watchlist.VerdictConfirmed })
 }
 
 // lacksVerdicts reports whether a record has a measure without the verdicts that must have come before it.

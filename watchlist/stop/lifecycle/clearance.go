@@ -58,10 +58,7 @@ func ListGrounds(a *watchlist.Adjudication) (grounds []watchlist.Ground) {
 
 // DescribeGrounds words a list of grounds. It is zero for none.
 func DescribeGrounds(grounds []watchlist.Ground) watchlist.Advice {
-	var words []watchlist.Advice
-	for _, g := range grounds {
-		words = append(words, texts.Label(g))
-	}
+	words := watchlist.Map(grounds, func(g watchlist.Ground) watchlist.Advice { return texts.Label(g) })
 	return texts.List(words...)
 }
 

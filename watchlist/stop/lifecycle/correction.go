@@ -9,9 +9,7 @@ import (
 // DescribeTraveller returns a traveller's papers in the form of an entry, so that they are compared and searched like one.
 func DescribeTraveller(t *watchlist.Traveller) *watchlist.Entry {
 	e := &watchlist.Entry{Sex: t.Sex, Parents: t.Parents}
-	for _, name := range t.Names {
-		e.Names = append(e.Names, watchlist.Name{Kind: watchlist.NamePrimary, Full: name})
-	}
+	e.Names = watchlist.Map(t.Names, func(name string) watchlist.Name { return watchlist.Name{Kind: watchlist.NamePrimary, Full: name} })
 	if born, err := watchlist.ParsePartialDate(t.Birth); err == nil && (t.Birth != "" || t.BirthPlace != "") {
 		e.Births = []watchlist.Birth{{From: born, Place: t.BirthPlace}}
 	}

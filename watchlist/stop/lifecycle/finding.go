@@ -29,7 +29,7 @@ func (s Stop) Take(f *watchlist.Finding, now int64) watchlist.VerdictRefusal {
 		if !takeKept(first.Record, first.Alert, f, now) {
 			return watchlist.VerdictTooMany
 		}
-		s.spreadMeasure(findLastFollowUp(first.Record), others)
+		s.spreadMeasure(watchlist.Last(first.Record.FollowUps), others)
 	case f.Step == nil:
 	case f.Step.Splits:
 		s.takeSplit(f, now)

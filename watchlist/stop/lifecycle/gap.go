@@ -137,12 +137,7 @@ func listFurtherReviews(a, other *watchlist.Adjudication) []watchlist.ReviewedMe
 }
 
 func countVoid(a *watchlist.Adjudication) (count int) {
-	for _, v := range a.Steps {
-		if v.Void {
-			count++
-		}
-	}
-	return count
+	return watchlist.Count(a.Steps, func(v watchlist.VerdictStep) bool { return v.Void })
 }
 
 // adoptCopy replaces a record by a copy that has all its verdicts and measures. What the home knows itself of the search stays.

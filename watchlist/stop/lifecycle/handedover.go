@@ -71,12 +71,7 @@ func CountMeetings(a *watchlist.Adjudication) (count int) {
 	if a.Status != watchlist.VerdictConfirmed {
 		return 0
 	}
-	for _, v := range a.Steps[a.Round:] {
-		if v.FreeAgain && !v.Void {
-			count++
-		}
-	}
-	return count
+	return watchlist.Count(a.Steps[a.Round:], func(v watchlist.VerdictStep) bool { return v.FreeAgain && !v.Void })
 }
 
 // FollowsHandover reports whether somebody was handed over as a hit's person before this stop, and is not known to be free.

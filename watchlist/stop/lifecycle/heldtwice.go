@@ -135,7 +135,7 @@ func MayBeHeldTwice(a *watchlist.Adjudication) bool {
 
 // mustTellOfOther reports whether the authority has taken the person over before anybody here knew of the other traveller.
 func mustTellOfOther(a *watchlist.Adjudication) bool {
-	return MayBeHeldTwice(a) && isHandedOver(a) && len(a.OthersHeld) > findLastFollowUp(a).OthersHeld
+	return MayBeHeldTwice(a) && isHandedOver(a) && len(a.OthersHeld) > watchlist.Last(a.FollowUps).OthersHeld
 }
 
 // DescribeOthersHeld says what is known of each other stop as the record's person, which may speak for this traveller.

@@ -193,8 +193,8 @@ func dispute(a *watchlist.Adjudication, v watchlist.VerdictStep, now int64) {
 func takeKeptMeasure(a *watchlist.Adjudication, alert Alert, m watchlist.FollowUp, now int64) {
 	refresh(a, alert, now)
 	m.At, m.AfterSteps = min(m.At, now), len(a.Steps)
-	if isSameMeasure(findLastFollowUp(a), m) {
-		m.Overrules = findLastFollowUp(a).Overrules
+	if isSameMeasure(watchlist.Last(a.FollowUps), m) {
+		m.Overrules = watchlist.Last(a.FollowUps).Overrules
 		a.FollowUps[len(a.FollowUps)-1] = m
 		noteMeasure(a, m.Measure)
 		return

@@ -75,10 +75,7 @@ func RestsOnAccount(a *watchlist.Adjudication, account string) bool {
 
 // FindAuthorsMark returns the mark on an account that has acted on a record, or the zero value.
 func FindAuthorsMark(a *watchlist.Adjudication, account string) watchlist.Mark {
-	if i := slices.IndexFunc(a.Marks, func(m watchlist.Mark) bool { return isSameSubject(m, watchlist.Mark{Subject: account}) }); i >= 0 {
-		return a.Marks[i]
-	}
-	return watchlist.Mark{}
+	return watchlist.FindOrZero(a.Marks, func(m watchlist.Mark) bool { return isSameSubject(m, watchlist.Mark{Subject: account}) })
 }
 
 // MayRestOnThief reports whether a record became a hit while a thief may have had its machine.

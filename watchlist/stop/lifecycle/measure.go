@@ -42,7 +42,7 @@ func CheckMeasure(a *watchlist.Adjudication, alert Alert, f watchlist.FollowUp) 
 
 // checkUnordered checks an escape, or a measure on somebody's word. Neither needs a hit, but the record must keep the traveller.
 func checkUnordered(a *watchlist.Adjudication, f watchlist.FollowUp) Refusal {
-	last := findLastFollowUp(a)
+	last := watchlist.Last(a.FollowUps)
 	isRepeated := last.Measure == f.Measure && FindMeasure(a) == f.Measure && last.MeasureDetails == f.MeasureDetails
 	if isRepeated || (f.Escaped && takesEscape(a)) || (!f.Escaped && TakesWord(a)) {
 		return ""
@@ -57,7 +57,7 @@ func TakesWord(a *watchlist.Adjudication) bool { return IsAtPost(a) && takesRele
 
 // addMeasure adds a measure to one record. It reports false for a mere repetition, which changes nothing.
 func addMeasure(a *watchlist.Adjudication, f watchlist.FollowUp) bool {
-	hasNewRecipient := f.Recipient != "" && f.Recipient != findLastFollowUp(a).Recipient
+	hasNewRecipient := f.Recipient != "" && f.Recipient != watchlist.Last(a.FollowUps).Recipient
 	isRepeated := a.LastMeasure() == f.Measure && FindMeasure(a) == f.Measure && !hasNewRecipient
 	if isRepeated && (StateOf(a) != HandedOver || !mustTellAuthority(a)) {
 		return false
@@ -179,7 +179,7 @@ func FindMeasure(a *watchlist.Adjudication) watchlist.Measure {
 		return a.Stop.Measure
 	}
 	// A record without the facts of a stop goes by its own measures. A verdict after a release means that the traveller is back.
-	last := findLastFollowUp(a)
+	last := watchlist.Last(a.FollowUps)
 	for i, step := range a.Steps {
 		isLater := step.At > last.At
 		if last.ID != "" {
@@ -192,16 +192,9 @@ func FindMeasure(a *watchlist.Adjudication) watchlist.Measure {
 	return last.Measure
 }
 
-func findLastFollowUp(a *watchlist.Adjudication) watchlist.FollowUp {
-	if len(a.FollowUps) == 0 {
-		return watchlist.FollowUp{}
-	}
-	return a.FollowUps[len(a.FollowUps)-1]
-}
-
 // FindArrest returns the arrest that a hit has led to. ok is false if its traveller is not in custody as the listed person.
 func FindArrest(a *watchlist.Adjudication) (arrest watchlist.Arrest, ok bool) {
-	last := findLastFollowUp(a)
+	last := watchlist.Last(a.FollowUps)
 	arrest = watchlist.Arrest{Entry: a.EntryID(), Record: a.ID, Post: a.Encounter.Post, Measure: last.Measure, At: last.At}
 	isLateHit := a.Reversible && a.Status == watchlist.VerdictConfirmed && len(a.FollowUps) == 0
 	// The prisoner was confirmed on this warrant after his arrest.

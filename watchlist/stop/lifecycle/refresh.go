@@ -43,7 +43,7 @@ type Summary struct {
 func Summarise(a *watchlist.Adjudication) Summary {
 	return Summary{
 		state: StateOf(a), status: a.Status, steps: len(a.Steps), measures: len(a.FollowUps), reviews: len(a.Reviews), awaits: a.Awaits,
-		awaitsSearch: AwaitsSearch(a), isVoided: a.VoidedAt != 0, hasNotice: a.NoticeAt > findLastFollowUp(a).At, ended: a.Ended,
+		awaitsSearch: AwaitsSearch(a), isVoided: a.VoidedAt != 0, hasNotice: a.NoticeAt > watchlist.Last(a.FollowUps).At, ended: a.Ended,
 		kind: a.EndKind, action: a.ActionNow, entry: a.EntryID(), stop: a.StopID(), conflict: a.Conflict, local: a.Local,
 		splits: a.Splits, isOverruled: a.OverruledBy != "", block: a.Block, othersHeld: len(a.OthersHeld), results: FindResults(a),
 		marks: len(a.Marks), isFreed: IsFreed(a),

@@ -75,7 +75,7 @@ func (s Stop) takeReview(review watchlist.FollowUp, now int64) {
 func (s Stop) keepReopened() {
 	var leftAt int64
 	for _, l := range s {
-		leftAt = max(leftAt, findLastFollowUp(l.Record).At)
+		leftAt = max(leftAt, watchlist.Last(l.Record.FollowUps).At)
 	}
 	reopens := func(v watchlist.VerdictStep) bool {
 		return v.Verdict == watchlist.VerdictPossible && !v.Late && v.At > leftAt

@@ -207,7 +207,7 @@ func (j *judge) checkThePastStays() {
 
 func (j *judge) checkCustodyIsTold() {
 	j.require(FindMeasure(j.from.Record) == j.measure, "he is not where he was left")
-	hasRecipient := j.stop.Has(func(a *watchlist.Adjudication) bool { return findLastFollowUp(a).Recipient == j.recipient })
+	hasRecipient := j.stop.Has(func(a *watchlist.Adjudication) bool { return watchlist.Last(a.FollowUps).Recipient == j.recipient })
 	j.require(j.recipient == "" || hasRecipient, "nobody knows who has him")
 	j.require(j.errors == 0 || j.stop.Has(func(a *watchlist.Adjudication) bool { return len(a.Reviews) > 0 }), "an error has left no trace")
 	for _, l := range j.stop {

@@ -30,12 +30,8 @@ func (m moment) isAfter(other moment) bool { return m.compare(other) > 0 }
 
 func (s Stop) listMoments() (moments []moment) {
 	for _, l := range s {
-		for _, v := range l.Record.Steps {
-			moments = append(moments, dateVerdict(v))
-		}
-		for _, m := range l.Record.FollowUps {
-			moments = append(moments, dateMeasure(m))
-		}
+		moments = append(moments, watchlist.Map(l.Record.Steps, dateVerdict)...)
+		moments = append(moments, watchlist.Map(l.Record.FollowUps, dateMeasure)...)
 	}
 	return moments
 }

@@ -78,7 +78,7 @@ func findGround(a *watchlist.Adjudication) State {
 		return findEndedState(a)
 	case a.Status != watchlist.VerdictConfirmed:
 		return findOpenState(a)
-	case isInCustody(a) && !allowsArrest(a) && !findLastFollowUp(a).OwnerAgreed && !IsInCare(a):
+	case isInCustody(a) && !allowsArrest(a) && !watchlist.Last(a.FollowUps).OwnerAgreed && !IsInCare(a):
 		return Unsettled
 	}
 	return Hit

@@ -92,12 +92,7 @@ func AreAtOnePost(a, b *watchlist.Encounter) bool {
 }
 
 func (s Stop) find(id watchlist.AdjudicationID) *Lead {
-	for _, l := range s {
-		if l.Record.ID == id {
-			return l
-		}
-	}
-	return nil
+	return watchlist.FindOrZero(s, func(l *Lead) bool { return l.Record.ID == id })
 }
 
 // Has reports whether any record of the stop passes a test.

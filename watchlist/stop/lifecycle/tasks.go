@@ -119,12 +119,7 @@ func CorrectsEnding(e, old *watchlist.Entry) bool {
 
 // FindHandover returns the first handover on a record. ok is false if there was none.
 func FindHandover(a *watchlist.Adjudication) (handover watchlist.FollowUp, ok bool) {
-	for _, f := range a.FollowUps {
-		if f.Measure == watchlist.MeasureHandedOver {
-			return f, true
-		}
-	}
-	return handover, false
+	return watchlist.Find(a.FollowUps, func(f watchlist.FollowUp) bool { return f.Measure == watchlist.MeasureHandedOver })
 }
 
 // NoteLastWord puts the owner's last word on a copy of a record. A paper must tell of it even if the record no longer follows its alert.

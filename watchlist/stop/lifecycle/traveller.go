@@ -47,7 +47,7 @@ func KeepAttachmentUntil(a *watchlist.Adjudication) int64 {
 	if StateOf(a) == Ended {
 		leftAt = max(a.EndedAt, a.ChangedAt) + findReleaseTerm(a)
 	} else if hasLeft(a) && len(a.FollowUps) > 0 {
-		leftAt = findLastFollowUp(a).At + undoReleaseFor
+		leftAt = watchlist.Last(a.FollowUps).At + undoReleaseFor
 	}
 	waiting := *a
 	waiting.Status = watchlist.VerdictPossible

@@ -172,7 +172,7 @@ func (w *world) takeMeasure(traveller, alert int, m watchlist.FollowUp) bool {
 		return false
 	}
 	isSecond := m.Recipient == secondRecipient
-	if (FindMeasure(a) == m.Measure) != isSecond || (isSecond && findLastFollowUp(a).Recipient == m.Recipient) {
+	if (FindMeasure(a) == m.Measure) != isSecond || (isSecond && watchlist.Last(a.FollowUps).Recipient == m.Recipient) {
 		return false
 	}
 	m.OwnerAgreed = IsInDoubt(a) && IsCustody(m.Measure)
@@ -186,8 +186,8 @@ func (w *world) retractMeasure(traveller, alert int) bool {
 	if a == nil {
 		return false
 	}
-	last := findLastFollowUp(a)
-	isOvertaken := w.readStop(s, *a, "").Has(func(other *watchlist.Adjudication) bool { return findLastFollowUp(other).At > last.At })
+	last := watchlist.Last(a.FollowUps)
+	isOvertaken := w.readStop(s, *a, "").Has(func(other *watchlist.Adjudication) bool { return watchlist.Last(other.FollowUps).At > last.At })
 	m := watchlist.FollowUp{Measure: last.Measure}
 	m.Review = watchlist.MeasureReview{ID: last.ID, At: last.At, Error: "a slip"}
 	return !isOvertaken && w.recordMeasure(s, a, m)

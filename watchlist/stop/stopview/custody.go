@@ -44,12 +44,7 @@ func (c Custody) FindRecipient() string {
 
 // FindArrest returns the first arrest that stands, or nil. A handover can be recorded without one.
 func (c Custody) FindArrest() *Measure {
-	for i, m := range c {
-		if m.Measure == watchlist.MeasureArrested && !m.IsError() {
-			return &c[i]
-		}
-	}
-	return nil
+	return watchlist.FindPointer(c, func(m *Measure) bool { return m.Measure == watchlist.MeasureArrested && !m.IsError() })
 }
 
 // mergeMeasures lists each measure once, on however many records it is.

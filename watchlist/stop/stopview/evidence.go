@@ -117,9 +117,7 @@ func (v View) Weigh(papers Papers) (all []Evidence) {
 		name := ""
 		for _, l := range leads {
 			c.addLead(l, papers)
-			if !slices.Contains(entries, l.Record.EntryID()) {
-				entries = append(entries, l.Record.EntryID())
-			}
+			entries = watchlist.AppendMissing(entries, l.Record.EntryID())
 			if len(persons) > 1 && len(l.Entry.Names) > 0 {
 				name = cmp.Or(name, l.Entry.Names[0].Full)
 			}

@@ -74,10 +74,7 @@ func wordResults(kinds map[watchlist.ComparisonResult][]watchlist.EvidenceKind, 
 			lines = append(lines, line)
 			left = left[1:]
 		}
-		var names []watchlist.Advice
-		for _, kind := range left {
-			names = append(names, nameKind(kind, notes))
-		}
+		names := watchlist.Map(left, func(kind watchlist.EvidenceKind) watchlist.Advice { return nameKind(kind, notes) })
 		if len(left) > 0 && words.fields != "" {
 			text := texts.Get(words.fields, texts.List(names...))
 			lines = append(lines, Line{Side: words.side, Kinds: left, Text: text, Agreement: agreement})

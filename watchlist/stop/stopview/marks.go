@@ -26,10 +26,7 @@ var markRules = []rule{
 
 // ListMarkKinds returns the kinds of warning that are marks.
 func ListMarkKinds() (kinds []string) {
-	for _, r := range markRules {
-		kinds = append(kinds, r.kind)
-	}
-	return kinds
+	return watchlist.Map(markRules, func(r rule) string { return r.kind })
 }
 
 // Abridge words a mark for the row of a list. It is zero for any other warning.

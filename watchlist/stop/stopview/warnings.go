@@ -144,10 +144,7 @@ func warnOfCaveats(l *Lead, _ []Lead) (caveats []watchlist.Advice) {
 	if l.Entry == nil {
 		return nil
 	}
-	for _, caveat := range l.Entry.Caveats {
-		caveats = append(caveats, texts.Same(caveat))
-	}
-	return caveats
+	return watchlist.Map(l.Entry.Caveats, texts.Same)
 }
 
 // warnOfArrest tells of the last arrest in another stop. Once the traveller is free, a later one says nothing of this stop.

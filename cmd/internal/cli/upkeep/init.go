@@ -367,10 +367,7 @@ func newFirstAdmin(ctx context.Context, login string, now time.Time) (watchlist.
 // newOperatorKey returns a new API key for the context file, and its token.
 func newOperatorKey(node string, now time.Time) (watchlist.APIKey, string, error) {
 	id := uuid.New()
-	tok, err := account.NewAPIKeyToken(watchlist.KeyID(hex.EncodeToString(id[:8])))
-	if err != nil {
-		return watchlist.APIKey{}, "", err
-	}
+	tok := account.NewAPIKeyToken(watchlist.KeyID(hex.EncodeToString(id[:8])))
 	return watchlist.APIKey{
 		ID: tok.ID, SecretHash: tok.Hash(), Role: watchlist.RoleAdministrator, Label: node + " (vigie init)",
 		CreatedAt: now.UnixMilli(), ExpiresAt: now.Add(operatorKeyLife).UnixMilli(),
