@@ -16,7 +16,6 @@ import (
 
 	"vigie/cluster/planted"
 	"vigie/cluster/registry"
-	"vigie/cluster/store/seal"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 	"vigie/watchlist/sharing"
@@ -76,7 +75,7 @@ type Restored interface{ Restored() error }
 // and Restore are for raft's one goroutine; the rest is safe for concurrent use.
 type FSM struct {
 	reg     *registry.Store
-	sealer  seal.Sealer // has the cluster key, for the commands in the log and the snapshots
+	sealer  registry.Sealer // has the cluster key, for the commands in the log and the snapshots
 	indexes []Index
 	// holders is the first of them.
 	holders *holders
@@ -119,7 +118,7 @@ var _ raft.BatchingFSM = (*FSM)(nil)
 // New makes the state machine and brings every index to the registry's state: a
 // Keeper by what it kept, if that fits, all others by Rebuild. It returns when
 // they are ready to answer.
-func New(reg *registry.Store, sealer seal.Sealer, indexes []Index, log *slog.Logger) (*FSM, error) {
+func New(reg *registry.Store, sealer registry.Sealer, indexes []Index, log *slog.Logger) (*FSM, error) {
 	f := &FSM{reg: reg, sealer: sealer, holders: newHolders(maphash.MakeSeed(), ""), log: log, closed: make(chan struct{})}
 	f.indexes = append([]Index{f.holders}, indexes...)
 	f.history.reset()

@@ -14,12 +14,12 @@ import (
 	"testing"
 	"time"
 
-	"github.com/hashicorp/raft"
-
 	"vigie/cluster/fsm"
+	"vigie/cluster/registry"
 	"vigie/cluster/replica/snapshot"
-	"vigie/cluster/store/seal"
 	"vigie/watchlist/command"
+
+	"github.com/hashicorp/raft"
 )
 
 func reader(b []byte) io.ReadCloser { return io.NopCloser(bytes.NewReader(b)) }
@@ -309,7 +309,7 @@ func TestReadersNeverStop(t *testing.T) {
 
 // fullDisk is a sealer that reports a full disk while it is told to.
 type fullDisk struct {
-	seal.Sealer
+	registry.Sealer
 	full  atomic.Bool
 	asked chan struct{}
 }

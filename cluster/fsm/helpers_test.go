@@ -44,14 +44,14 @@ func newKey(t tester) *seal.Key {
 type node struct {
 	t       tester
 	path    string
-	nodeKey seal.Sealer
-	cluster seal.Sealer
+	nodeKey registry.Sealer
+	cluster registry.Sealer
 	reg     *registry.Store
 	fsm     *fsm.FSM
 	index   *shadow
 }
 
-func newNode(t tester, dir string, clusterKey seal.Sealer) *node {
+func newNode(t tester, dir string, clusterKey registry.Sealer) *node {
 	t.Helper()
 	n := &node{t: t, path: filepath.Join(dir, "registry.db"), nodeKey: newKey(t), cluster: clusterKey}
 	n.open()
@@ -89,13 +89,13 @@ func (n *node) apply(logs ...*raft.Log) []command.Result {
 // journal builds log entries one after the other.
 type journal struct {
 	t    tester
-	key  seal.Sealer
+	key  registry.Sealer
 	last uint64
 	now  int64
 	logs []*raft.Log
 }
 
-func newJournal(t tester, key seal.Sealer) *journal {
+func newJournal(t tester, key registry.Sealer) *journal {
 	return &journal{t: t, key: key, now: start}
 }
 

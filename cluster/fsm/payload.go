@@ -3,7 +3,7 @@ package fsm
 import (
 	"fmt"
 
-	"vigie/cluster/store/seal"
+	"vigie/cluster/registry"
 	"vigie/watchlist/command"
 )
 
@@ -12,7 +12,7 @@ const logAD = "vigie/log/1"
 
 // SealCommand encodes a command and seals it for the raft log. It fails with
 // watchlist.ErrTooLarge on a command past command.MaxEncoded.
-func SealCommand(s seal.Sealer, e *command.Envelope) ([]byte, error) {
+func SealCommand(s registry.Sealer, e *command.Envelope) ([]byte, error) {
 	b, err := e.Encode()
 	if err != nil {
 		return nil, err
@@ -22,7 +22,7 @@ func SealCommand(s seal.Sealer, e *command.Envelope) ([]byte, error) {
 
 // SealStamped is SealCommand for a command that Encode or Decode has checked, with
 // the leader's time.
-func SealStamped(s seal.Sealer, e command.Envelope, ms int64) ([]byte, error) {
+func SealStamped(s registry.Sealer, e command.Envelope, ms int64) ([]byte, error) {
 	b, err := e.EncodeAt(ms)
 	if err != nil {
 		return nil, err
@@ -32,7 +32,7 @@ func SealStamped(s seal.Sealer, e command.Envelope, ms int64) ([]byte, error) {
 
 // SealGroup seals several commands as one entry of the log (command.Group), with the
 // leader's time. They are the bytes of Envelope.Encode.
-func SealGroup(s seal.Sealer, commands [][]byte, ms int64) ([]byte, error) {
+func SealGroup(s registry.Sealer, commands [][]byte, ms int64) ([]byte, error) {
 	b, err := command.EncodeGroup(commands, ms)
 	if err != nil {
 		return nil, err
@@ -40,7 +40,7 @@ func SealGroup(s seal.Sealer, commands [][]byte, ms int64) ([]byte, error) {
 	return sealBytes(s, b)
 }
 
-func sealBytes(s seal.Sealer, b []byte) ([]byte, error) {
+func sealBytes(s registry.Sealer, b []byte) ([]byte, error) {
 	sealed, err := s.Seal(b, []byte(logAD))
 	if err != nil {
 		return nil, fmt.Errorf("seal command: %w", err)
@@ -49,7 +49,7 @@ func sealBytes(s seal.Sealer, b []byte) ([]byte, error) {
 }
 
 // OpenCommand reads the bytes of SealCommand.
-func OpenCommand(s seal.Sealer, sealed []byte) (command.Envelope, error) {
+func OpenCommand(s registry.Sealer, sealed []byte) (command.Envelope, error) {
 	b, err := s.Open(sealed, []byte(logAD))
 	if err != nil {
 		return command.Envelope{}, fmt.Errorf("open command: %w", err)

@@ -7,12 +7,11 @@ import (
 	"log/slog"
 	"sync/atomic"
 
+	"github.com/hashicorp/raft"
+
 	"vigie/cluster/planted"
 	"vigie/cluster/registry"
 	"vigie/cluster/replica/snapshot"
-
-	"github.com/hashicorp/raft"
-	"vigie/cluster/store/seal"
 )
 
 // Snapshot takes a view of the registry; its cost does not depend on the size.
@@ -38,7 +37,7 @@ func (f *FSM) Hurry() (done func()) {
 // heldSnapshot is the state at one raft index. Raft writes it out beside Apply.
 type heldSnapshot struct {
 	view   *registry.View
-	sealer seal.Sealer
+	sealer registry.Sealer
 	log    *slog.Logger
 	// waiting counts those who wait for a snapshot.
 	waiting *atomic.Int32
@@ -66,12 +65,12 @@ func (z *heldSnapshot) Release() {
 }
 
 // WriteSnapshot writes a view of a registry as a snapshot.
-func WriteSnapshot(w io.Writer, s seal.Sealer, v *registry.View) error {
+func WriteSnapshot(w io.Writer, s registry.Sealer, v *registry.View) error {
 	return writeSnapshot(w, s, v, func() {})
 }
 
 // writeSnapshot calls step before each record.
-func writeSnapshot(w io.Writer, s seal.Sealer, v *registry.View, step func()) error {
+func writeSnapshot(w io.Writer, s registry.Sealer, v *registry.View, step func()) error {
 	sw, err := snapshot.NewWriter(w, s, v.State())
 	if err != nil {
 		return err

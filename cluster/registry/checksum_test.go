@@ -10,7 +10,6 @@ import (
 	bolt "go.etcd.io/bbolt"
 
 	"vigie/cluster/registry"
-	"vigie/cluster/store/seal"
 	"vigie/watchlist"
 )
 
@@ -18,7 +17,7 @@ const checkedEntries = 20
 
 // countingSealer counts the values that are opened.
 type countingSealer struct {
-	seal.Sealer
+	registry.Sealer
 	opened atomic.Int64
 }
 

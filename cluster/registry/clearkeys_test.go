@@ -52,7 +52,7 @@ func writeListFile(t *testing.T, b bucket, count int) *listFile {
 }
 
 // check opens the file, compares its lists and format, and returns its state.
-func (f *listFile) check(open func(string, seal.Sealer) (*Store, error), wantFormat uint16) State {
+func (f *listFile) check(open func(string, Sealer) (*Store, error), wantFormat uint16) State {
 	f.Helper()
 	s, err := open(f.path, f.key)
 	f.must(err)
@@ -103,7 +103,7 @@ func TestNamesOfListsAreNotInTheFile(t *testing.T) {
 func TestOpenHidesClearKeys(t *testing.T) {
 	f := writeListFile(t, listsOfFormat20, 30)
 	before := f.check(OpenReadOnly, 20)
-	for _, open := range []func(string, seal.Sealer) (*Store, error){Open, Open, OpenReadOnly} {
+	for _, open := range []func(string, Sealer) (*Store, error){Open, Open, OpenReadOnly} {
 		if after := f.check(open, 22); after != before {
 			t.Errorf("the state was %v, and is %v", before, after)
 		}

@@ -19,7 +19,7 @@ import (
 // indexedStore counts the values that its store opens.
 type indexedStore struct {
 	*Store
-	seal.Sealer
+	Sealer
 	t      *testing.T
 	opened atomic.Int64
 }

@@ -8,14 +8,12 @@ import (
 	"slices"
 
 	bolt "go.etcd.io/bbolt"
-
-	"vigie/cluster/store/seal"
 )
 
 // OpenReadOnly opens the registry at path for reading alone and changes no byte of
 // it, so that a copy or a read-only disk will do. Update and Replace fail. It fails
 // like Open; a missing or empty file is an error too.
-func OpenReadOnly(path string, sealer seal.Sealer) (*Store, error) {
+func OpenReadOnly(path string, sealer Sealer) (*Store, error) {
 	g, err := openFile(path, sealer, &bolt.Options{Timeout: lockWait, ReadOnly: true, NoStatistics: true})
 	if err != nil {
 		return nil, err

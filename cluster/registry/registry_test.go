@@ -30,7 +30,7 @@ func newKey(t testing.TB) *seal.Key {
 	return k
 }
 
-func open(t testing.TB, path string, s seal.Sealer) *registry.Store {
+func open(t testing.TB, path string, s registry.Sealer) *registry.Store {
 	t.Helper()
 	st, err := registry.Open(path, s)
 	must(t, err)

@@ -16,7 +16,6 @@ import (
 	"vigie/watchlist/command"
 
 	bolt "go.etcd.io/bbolt"
-	"vigie/cluster/store/seal"
 )
 
 // Format is the newest layout of the file that this release knows. A file keeps
@@ -56,6 +55,13 @@ const (
 	nextSuffix = ".next"
 )
 
+// Sealer encrypts values at rest; ad binds a value to its place. Open returns
+// memory of its own or fails. Both are safe for concurrent use.
+type Sealer interface {
+	Seal(plain, ad []byte) ([]byte, error)
+	Open(sealed, ad []byte) ([]byte, error)
+}
+
 // State is where the store stands: the last raft index applied, its term, the
 // state hash, and how many records and entries there are.
 type State struct {
@@ -70,7 +76,7 @@ type State struct {
 // everything; Update, Replace and Close exclude each other.
 type Store struct {
 	path   string
-	sealer seal.Sealer
+	sealer Sealer
 	// current is nil once closed.
 	current atomic.Pointer[generation]
 	// writer is held by Update, Replace and Close.
@@ -90,7 +96,7 @@ func (s *Store) CountEntryWrites() uint64 { return s.entryWrites.Load() }
 // interrupted Replace left. The folder must exist. It fails with ErrFormat on a
 // file of a newer release, with ErrCorrupt when sealer does not fit, and when
 // another process has the file open.
-func Open(path string, sealer seal.Sealer) (*Store, error) {
+func Open(path string, sealer Sealer) (*Store, error) {
 	for _, suffix := range []string{newSuffix, nextSuffix} {
 		if err := os.Remove(path + suffix); err != nil && !errors.Is(err, fs.ErrNotExist) {
 			return nil, fmt.Errorf("registry: remove unfinished restore: %w", err)
@@ -151,7 +157,7 @@ func (s *Store) Close() error {
 // old is closed when its last user lets go.
 type generation struct {
 	db     *bolt.DB
-	sealer seal.Sealer
+	sealer Sealer
 	// secret is the key of the hidden keys, drawn for this file.
 	secret   []byte
 	hiders   sync.Pool                   // of hash.Hash, keyed with secret
@@ -199,7 +205,7 @@ func (g *generation) release() error {
 	return nil
 }
 
-func openGeneration(path string, sealer seal.Sealer) (*generation, error) {
+func openGeneration(path string, sealer Sealer) (*generation, error) {
 	return openFile(path, sealer, &bolt.Options{
 		Timeout:         lockWait,
 		FreelistType:    bolt.FreelistMapType,
@@ -208,7 +214,7 @@ func openGeneration(path string, sealer seal.Sealer) (*generation, error) {
 	})
 }
 
-func openFile(path string, sealer seal.Sealer, opt *bolt.Options) (g *generation, err error) {
+func openFile(path string, sealer Sealer, opt *bolt.Options) (g *generation, err error) {
 	if err := Whole(path); errors.Is(err, ErrCut) {
 		return nil, fmt.Errorf("registry: %w: %w", ErrCorrupt, err)
 	} else if err != nil {

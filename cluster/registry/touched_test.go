@@ -10,13 +10,12 @@ import (
 	"slices"
 	"testing"
 
-	gocmp "github.com/google/go-cmp/cmp"
-	bolt "go.etcd.io/bbolt"
-
 	"vigie/cluster/registry"
-	"vigie/cluster/store/seal"
 	"vigie/internal/testkit"
 	"vigie/watchlist"
+
+	gocmp "github.com/google/go-cmp/cmp"
+	bolt "go.etcd.io/bbolt"
 )
 
 // tellChanged gives the changes since an index as text, or "untold".
@@ -121,7 +120,7 @@ func restoreItself(s *registry.Store) error {
 
 // earlierRelease writes as a release does that knows nothing of the lines: what
 // they are worth stays as it was.
-func (h *history) earlierRelease(t *testing.T, rng *rand.Rand, s **registry.Store, path string, key seal.Sealer) {
+func (h *history) earlierRelease(t *testing.T, rng *rand.Rand, s **registry.Store, path string, key registry.Sealer) {
 	var meta []byte
 	*s = reopen(t, *s, path, key, func(tx *bolt.Tx) error {
 		meta = bytes.Clone(tx.Bucket([]byte("meta")).Get([]byte("touched")))
@@ -166,7 +165,7 @@ func (h *history) update(t *testing.T, rng *rand.Rand, s *registry.Store) {
 	}
 }
 
-func reopen(t *testing.T, s *registry.Store, path string, key seal.Sealer, change func(*bolt.Tx) error) *registry.Store {
+func reopen(t *testing.T, s *registry.Store, path string, key registry.Sealer, change func(*bolt.Tx) error) *registry.Store {
 	must(t, s.Close())
 	if change != nil {
 		db, err := bolt.Open(path, 0o600, nil)

@@ -14,8 +14,8 @@ import (
 	"vigie/cluster/clock"
 	"vigie/cluster/fsm"
 	"vigie/cluster/member/transport"
+	"vigie/cluster/registry"
 	"vigie/cluster/store/disk"
-	"vigie/cluster/store/seal"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 )
@@ -33,7 +33,7 @@ const (
 // fields before the first Apply.
 type Proposer struct {
 	rep *Replica
-	key seal.Sealer
+	key registry.Sealer
 	// wall returns the time for the command after the one stamped last, or refuses to stamp.
 	wall func(last int64) (int64, error)
 	// OnNewTerm, if not nil, runs before the first stamp of a term.
@@ -57,7 +57,7 @@ type Proposer struct {
 
 // NewProposer returns a Proposer that seals with key. wall gets the last stamped time and returns the next, both in
 // Unix milliseconds.
-func NewProposer(r *Replica, key seal.Sealer, wall func(int64) (int64, error)) *Proposer {
+func NewProposer(r *Replica, key registry.Sealer, wall func(int64) (int64, error)) *Proposer {
 	p := &Proposer{
 		rep: r, key: key, wall: wall,
 		gate: make(chan struct{}, 1), ended: make(chan struct{}), slots: make(chan struct{}, maxInFlight),

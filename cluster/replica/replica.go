@@ -23,7 +23,6 @@ import (
 	"vigie/cluster/seam"
 	"vigie/cluster/store/datadir"
 	"vigie/cluster/store/disk"
-	"vigie/cluster/store/seal"
 	"vigie/internal/wait"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
@@ -274,7 +273,7 @@ func (r *Replica) restoreNewest(rc Config, snaps *SnapshotStore) (behind bool, e
 
 // behindSnapshot reports whether the newest snapshot holds a later state than the registry. A higher raft index alone
 // does not prove that, because the last entries may not be commands.
-func (r *Replica) behindSnapshot(snaps raft.SnapshotStore, key seal.Sealer) (bool, error) {
+func (r *Replica) behindSnapshot(snaps raft.SnapshotStore, key registry.Sealer) (bool, error) {
 	list, err := snaps.List()
 	if err != nil {
 		return false, fmt.Errorf("listing snapshots: %w", err)

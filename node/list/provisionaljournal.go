@@ -15,7 +15,7 @@ import (
 
 	"github.com/fxamacker/cbor/v2"
 
-	"vigie/cluster/store/seal"
+	"vigie/cluster/registry"
 	"vigie/internal/durable"
 	"vigie/watchlist"
 )
@@ -30,7 +30,7 @@ const version = 1
 // modified.
 type Provisional struct {
 	dir    string
-	sealer seal.Sealer
+	sealer registry.Sealer
 	// damaged names the files of which Open could read neither copy.
 	damaged []string
 
@@ -43,7 +43,7 @@ const newPattern = "new-*"
 
 // OpenProvisional reads the journal in dir, which need not exist. An entry of which neither copy can be read is
 // logged and left where it is: the node serves without it.
-func OpenProvisional(dir string, sealer seal.Sealer, log *slog.Logger) (*Provisional, error) {
+func OpenProvisional(dir string, sealer registry.Sealer, log *slog.Logger) (*Provisional, error) {
 	j := &Provisional{dir: dir, sealer: sealer}
 	if err := j.load(log); err != nil {
 		return nil, err
@@ -98,7 +98,7 @@ func (j *Provisional) ListDamaged() []string { return j.damaged }
 
 // EachProvisional reads the files in dir in the order of their names and calls f with each
 // entry, or with the error of a file that is damaged or another's.
-func EachProvisional(dir string, sealer seal.Sealer, f func(name string, p *watchlist.ProvisionalEntry, err error)) error {
+func EachProvisional(dir string, sealer registry.Sealer, f func(name string, p *watchlist.ProvisionalEntry, err error)) error {
 	files, err := os.ReadDir(dir)
 	if errors.Is(err, fs.ErrNotExist) {
 		return nil
@@ -117,7 +117,7 @@ func EachProvisional(dir string, sealer seal.Sealer, f func(name string, p *watc
 	return nil
 }
 
-func read(path string, id watchlist.EntryID, sealer seal.Sealer) (*watchlist.ProvisionalEntry, error) {
+func read(path string, id watchlist.EntryID, sealer registry.Sealer) (*watchlist.ProvisionalEntry, error) {
 	sealed, err := os.ReadFile(path)
 	if err != nil {
 		return nil, err
@@ -125,7 +125,7 @@ func read(path string, id watchlist.EntryID, sealer seal.Sealer) (*watchlist.Pro
 	return decode(sealed, id, sealer)
 }
 
-func decode(sealed []byte, id watchlist.EntryID, sealer seal.Sealer) (*watchlist.ProvisionalEntry, error) {
+func decode(sealed []byte, id watchlist.EntryID, sealer registry.Sealer) (*watchlist.ProvisionalEntry, error) {
 	plain, err := sealer.Open(sealed, associated(id))
 	if err != nil {
 		return nil, fmt.Errorf("opening the seal: %w", err)

@@ -7,7 +7,7 @@ import (
 	"slices"
 
 	"vigie/cluster/member/transport"
-	"vigie/cluster/store/seal"
+	"vigie/cluster/registry"
 	"vigie/watchlist"
 )
 
@@ -24,7 +24,7 @@ func ListEvidence(a *watchlist.Adjudication, now int64) []watchlist.Adjudication
 type Exporter func(ctx context.Context, ids []watchlist.AdjudicationID, take func(*watchlist.Attachment) error) (lacking []string, _ error)
 
 // NewStoppedExporter returns the Exporter of a stopped node, which changes nothing in dir. others are the other members.
-func NewStoppedExporter(dir string, sealer seal.Sealer, others []watchlist.Member) (Exporter, error) {
+func NewStoppedExporter(dir string, sealer registry.Sealer, others []watchlist.Member) (Exporter, error) {
 	store, err := openStore(dir, sealer, func(string) error { return nil })
 	s := &Referrals{Store: store, Others: func() []watchlist.Member { return others }}
 	s.Reachable = func(watchlist.NodeID) bool { return false }

@@ -15,7 +15,7 @@ import (
 
 	"github.com/fxamacker/cbor/v2"
 
-	"vigie/cluster/store/seal"
+	"vigie/cluster/registry"
 	"vigie/internal/durable"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
@@ -52,7 +52,7 @@ type RecordCopies struct {
 	WereLost bool
 
 	path   string
-	sealer seal.Sealer
+	sealer registry.Sealer
 
 	mu      sync.Mutex
 	file    copiesFile // file and version are guarded by mu. A change replaces the file's slice and maps.
@@ -60,7 +60,7 @@ type RecordCopies struct {
 }
 
 // OpenRecordCopies reads the file, which need not exist. A file that can't be read is fetched from the home again.
-func OpenRecordCopies(path string, sealer seal.Sealer, log *slog.Logger) *RecordCopies {
+func OpenRecordCopies(path string, sealer registry.Sealer, log *slog.Logger) *RecordCopies {
 	c := &RecordCopies{path: path, sealer: sealer}
 	usedMirror, err := durable.ReadMirrored(path, c.decode)
 	if err != nil && !errors.Is(err, fs.ErrNotExist) {

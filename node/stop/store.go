@@ -14,7 +14,7 @@ import (
 	"syscall"
 
 	"vigie/cluster/member/transport"
-	"vigie/cluster/store/seal"
+	"vigie/cluster/registry"
 	"vigie/internal/durable"
 	"vigie/internal/wait"
 	"vigie/watchlist"
@@ -59,7 +59,7 @@ type Store struct {
 	OnDamage func(watchlist.AdjudicationID)
 
 	dir    string
-	sealer seal.Sealer
+	sealer registry.Sealer
 
 	mu        sync.Mutex
 	files     map[watchlist.AdjudicationID]file // files, corrected and versions are guarded by mu.
@@ -77,9 +77,11 @@ const removedMark = "removed"
 var errRemoved = fmt.Errorf("this node was removed from the cluster: %w", watchlist.ErrNoLeader)
 
 // OpenStore lists the attachments in dir, which need not exist, and erases what a crash left half-written.
-func OpenStore(dir string, sealer seal.Sealer) (*Store, error) { return openStore(dir, sealer, shred) }
+func OpenStore(dir string, sealer registry.Sealer) (*Store, error) {
+	return openStore(dir, sealer, shred)
+}
 
-func openStore(dir string, sealer seal.Sealer, eraseLeftover func(path string) error) (*Store, error) {
+func openStore(dir string, sealer registry.Sealer, eraseLeftover func(path string) error) (*Store, error) {
 	s := &Store{dir: dir, sealer: sealer, files: map[watchlist.AdjudicationID]file{}, OnDamage: func(watchlist.AdjudicationID) {}}
 	s.versions = map[watchlist.AdjudicationID]version{}
 	list, err := os.ReadDir(dir)

@@ -14,13 +14,11 @@ import (
 	"syscall"
 	"time"
 
-	"vigie/internal/wait"
-
 	"golang.org/x/sync/errgroup"
 
 	"vigie/cluster/registry"
 	"vigie/cluster/replica/snapshot"
-	"vigie/cluster/store/seal"
+	"vigie/internal/wait"
 	"vigie/watchlist"
 )
 
@@ -53,7 +51,7 @@ type FetcherOptions struct {
 	// Dir is a folder for the transfer alone.
 	Dir string
 	// Node seals what is kept there, Cluster the snapshot that comes out.
-	Node, Cluster seal.Sealer
+	Node, Cluster registry.Sealer
 	Peers         Peers
 	// Registry is what this node has: chunks of it are not fetched.
 	Registry *registry.Store

@@ -54,7 +54,7 @@ func (g *transferGate) Open(sealed, ad []byte) ([]byte, error) {
 	return g.Key.Open(sealed, ad)
 }
 
-func holderWith(t testing.TB, opt SourceOptions, key seal.Sealer) *holder {
+func holderWith(t testing.TB, opt SourceOptions, key registry.Sealer) *holder {
 	t.Helper()
 	reg, err := registry.Open(filepath.Join(t.TempDir(), "registry.db"), key)
 	must(t, err)

@@ -12,7 +12,6 @@ import (
 
 	"vigie/cluster/registry"
 	"vigie/cluster/replica/snapshot"
-	"vigie/cluster/store/seal"
 )
 
 const (
@@ -30,7 +29,7 @@ const (
 // store keeps checked chunks in one file that only grows. Nothing is synced: what a
 // crash spoils does not open, and is fetched again.
 type store struct {
-	sealer seal.Sealer
+	sealer registry.Sealer
 
 	mu   sync.Mutex
 	file *os.File
@@ -45,7 +44,7 @@ type place struct {
 }
 
 // openStore finds what an earlier run has left.
-func openStore(dir string, sealer seal.Sealer) (*store, error) {
+func openStore(dir string, sealer registry.Sealer) (*store, error) {
 	if err := os.MkdirAll(dir, 0o700); err != nil {
 		return nil, fmt.Errorf("make the folder of a transfer: %w", err)
 	}

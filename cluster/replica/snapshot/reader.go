@@ -7,17 +7,16 @@ import (
 	"fmt"
 	"io"
 
-	"vigie/cluster/registry"
-
 	"github.com/klauspost/compress/zstd"
-	"vigie/cluster/store/seal"
+
+	"vigie/cluster/registry"
 )
 
 // Reader reads one snapshot. It is for one goroutine. What Next gives must not
 // be used before Next has said io.EOF.
 type Reader struct {
 	r      io.Reader
-	sealer seal.Sealer
+	sealer registry.Sealer
 	// dec is made for the first frame.
 	dec    *zstd.Decoder
 	header [sha256.Size]byte
@@ -36,7 +35,7 @@ type Reader struct {
 // NewReader reads and checks the header. It fails with ErrVersion on a snapshot
 // of a newer release and with ErrCorrupt when sealer does not fit or the header
 // is changed.
-func NewReader(r io.Reader, sealer seal.Sealer) (*Reader, error) {
+func NewReader(r io.Reader, sealer registry.Sealer) (*Reader, error) {
 	h := make([]byte, headerLen)
 	if err := readFull(r, h); err != nil {
 		return nil, err

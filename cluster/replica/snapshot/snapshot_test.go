@@ -47,7 +47,7 @@ func stateOf(records []registry.Record) registry.State {
 	return st
 }
 
-func write(t testing.TB, s seal.Sealer, records []registry.Record) []byte {
+func write(t testing.TB, s registry.Sealer, records []registry.Record) []byte {
 	t.Helper()
 	var buf bytes.Buffer
 	w, err := snapshot.NewWriter(&buf, s, stateOf(records))
@@ -65,7 +65,7 @@ func write(t testing.TB, s seal.Sealer, records []registry.Record) []byte {
 	return buf.Bytes()
 }
 
-func readAll(r io.Reader, s seal.Sealer) ([]registry.Record, registry.State, error) {
+func readAll(r io.Reader, s registry.Sealer) ([]registry.Record, registry.State, error) {
 	sr, err := snapshot.NewReader(r, s)
 	if err != nil {
 		return nil, registry.State{}, err

@@ -7,16 +7,15 @@ import (
 	"fmt"
 	"io"
 
-	"vigie/cluster/registry"
-
 	"github.com/klauspost/compress/zstd"
-	"vigie/cluster/store/seal"
+
+	"vigie/cluster/registry"
 )
 
 // Writer writes one snapshot. It is for one goroutine.
 type Writer struct {
 	w      io.Writer
-	sealer seal.Sealer
+	sealer registry.Sealer
 	enc    *zstd.Encoder
 	header [sha256.Size]byte
 	want   registry.State
@@ -33,7 +32,7 @@ type Writer struct {
 }
 
 // NewWriter begins a snapshot of a state by writing its header. sealer has the cluster key, and binds each part to its snapshot and place.
-func NewWriter(w io.Writer, sealer seal.Sealer, st registry.State) (*Writer, error) {
+func NewWriter(w io.Writer, sealer registry.Sealer, st registry.State) (*Writer, error) {
 	enc, err := zstd.NewWriter(nil, zstd.WithEncoderConcurrency(1), zstd.WithEncoderCRC(true))
 	if err != nil {
 		return nil, fmt.Errorf("snapshot: %w", err)

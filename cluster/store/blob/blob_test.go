@@ -77,7 +77,7 @@ func openStore(t *testing.T, dir string, peers Peers) *Store {
 	return openWith(t, dir, key, peers)
 }
 
-func openWith(t *testing.T, dir string, key seal.Sealer, peers Peers) *Store {
+func openWith(t *testing.T, dir string, key Sealer, peers Peers) *Store {
 	t.Helper()
 	s, err := Open(dir, Options{Sealer: key, Peers: peers, Logger: slog.New(slog.DiscardHandler), Retry: 60 * time.Millisecond})
 	if err != nil {

@@ -7,7 +7,6 @@ import (
 	"io/fs"
 	"path/filepath"
 
-	"vigie/cluster/store/seal"
 	"vigie/watchlist"
 )
 
@@ -25,7 +24,7 @@ type Inspection struct {
 // Inspect reads every blob in dir, which no Store needs to have open, and changes
 // nothing. visit is called after each. A missing folder holds no blobs. The error
 // is the disk's, or the context's.
-func Inspect(ctx context.Context, dir string, sealer seal.Sealer, visit func()) (Inspection, error) {
+func Inspect(ctx context.Context, dir string, sealer Sealer, visit func()) (Inspection, error) {
 	in := Inspection{Sound: map[watchlist.BlobID]struct{}{}, Damaged: map[watchlist.BlobID]struct{}{}}
 	s := &Store{dir: dir, opt: Options{Sealer: sealer}}
 	err := filepath.WalkDir(dir, func(path string, d fs.DirEntry, err error) error {
@@ -80,7 +79,7 @@ func Count(dir string) int {
 
 // Read gives one blob of a folder that no Store needs to have open. The error wraps
 // watchlist.ErrNotFound or ErrCorrupt when that is the reason.
-func Read(dir string, sealer seal.Sealer, id watchlist.BlobID) ([]byte, error) {
+func Read(dir string, sealer Sealer, id watchlist.BlobID) ([]byte, error) {
 	s := &Store{dir: dir, opt: Options{Sealer: sealer}}
 	return s.Local(id)
 }

@@ -16,7 +16,6 @@ import (
 
 	"golang.org/x/sync/singleflight"
 
-	"vigie/cluster/store/seal"
 	"vigie/internal/durable"
 	"vigie/watchlist"
 )
@@ -39,6 +38,12 @@ var (
 	ErrClosed = errors.New("blob store is closed")
 )
 
+// Sealer encrypts and authenticates bytes at rest.
+type Sealer interface {
+	Seal(plain, ad []byte) ([]byte, error)
+	Open(sealed, ad []byte) ([]byte, error)
+}
+
 // Peers is the rest of the cluster, as the store sees it.
 type Peers interface {
 	// Replicas returns the other voters, and how many of them must hold a blob
@@ -55,7 +60,7 @@ type Peers interface {
 
 // Options sets up a Store.
 type Options struct {
-	Sealer seal.Sealer
+	Sealer Sealer
 	// Peers is nil for a store on its own.
 	Peers  Peers
 	Logger *slog.Logger

@@ -104,10 +104,3 @@ func (k *Key) Open(sealed, ad []byte) ([]byte, error) {
 	}
 	return b, nil
 }
-
-// Sealer encrypts and authenticates bytes at rest, as a Key does; ad binds them to their place. Open returns memory of its own, and
-// fails when the bytes or ad are not those of Seal. Both are safe for concurrent use.
-type Sealer interface {
-	Seal(plain, ad []byte) ([]byte, error)
-	Open(sealed, ad []byte) ([]byte, error)
-}

@@ -9,7 +9,7 @@ import (
 	"strings"
 	"sync"
 
-	"vigie/cluster/store/seal"
+	"vigie/cluster/registry"
 	"vigie/internal/durable"
 	"vigie/internal/wait"
 	"vigie/watchlist"
@@ -33,7 +33,7 @@ func (k PhotoKey) label() []byte { return []byte("vigie/photo-copy/1/" + k.fileN
 // PhotoStore holds one sealed file for each copy, in a folder that need not exist. It is safe for concurrent use.
 type PhotoStore struct {
 	Dir    string
-	Sealer seal.Sealer
+	Sealer registry.Sealer
 
 	// writing keeps Reseal from missing a copy that is being stored, and from bringing back one that is being erased.
 	writing sync.Mutex

@@ -15,7 +15,6 @@ import (
 	"vigie/cluster"
 	"vigie/cluster/registry"
 	"vigie/cluster/store/datadir"
-	"vigie/cluster/store/seal"
 	"vigie/internal/testkit"
 	"vigie/node"
 	"vigie/node/upkeep/offline"
@@ -279,7 +278,7 @@ func foreignIdentity(t *testing.T, dir string) {
 }
 
 // rewrite copies the registry record by record, sealed with another key.
-func rewrite(t *testing.T, dir string, to seal.Sealer, edit func(registry.State, registry.Record) (registry.State, registry.Record)) {
+func rewrite(t *testing.T, dir string, to registry.Sealer, edit func(registry.State, registry.Record) (registry.State, registry.Record)) {
 	path := filepath.Join(dir, "registry.db")
 	old, err := registry.Open(path, key(t, dir, "node.key"))
 	must(t, err)
