@@ -461,8 +461,8 @@ func TestE2ETheNodeLocksAndAsksForProof(t *testing.T) {
 	expectCode("", "GET", "/v1/me", nil)
 	expectCode("screen_locked", "GET", "/v1/entries", nil)
 	export := []string{"export", "--format", "csv", "--to", filepath.Join(t.TempDir(), "list.csv"), "--reason", "yearly review"}
-	keeper.ok("entry", "list")
-	keeper.fails(exitFailure, "needs your password again", export...)
+	keeper.expectAskedForPassword(false, "entry", "list")
+	keeper.expectAskedForPassword(true, export...)
 	if code, _, _ := keeper.run(t.Context(), "a wrong sentence\n", export...); code != exitFailure {
 		t.Errorf("an export with a wrong password exits %d", code)
 	}
@@ -490,10 +490,19 @@ func TestE2EAnOpenSessionGivesNoAccess(t *testing.T) {
 		expectEqual(t, request, w.as(found.Token, 0, method, path, struct{}{}).code(), "proof_required")
 	}
 	create := []string{"key", "create", "a program", "--role", "administrator"}
-	admin.fails(exitFailure, "needs your password again", create...)
+	admin.expectAskedForPassword(true, create...)
 	if code, _, errs := admin.run(t.Context(), password+"\n", create...); code != exitOK {
 		t.Errorf("a key with the password exits %d: %s", code, errs)
 	}
-	admin.ok("user", "add", "binta", "--role", "administrator")
-	newCLI(t, c).ok(create...)
+	admin.expectAskedForPassword(false, "user", "add", "binta", "--role", "administrator")
+	newCLI(t, c).expectAskedForPassword(false, create...)
+}
+
+// expectAskedForPassword runs a command without a password. It must fail for the lack of one if isAsked, and succeed otherwise.
+func (c *cli) expectAskedForPassword(isAsked bool, args ...string) {
+	c.t.Helper()
+	code, _, errs := c.run(c.t.Context(), "", args...)
+	if strings.Contains(errs, asksForPassword) != isAsked || (code == exitOK) == isAsked {
+		c.t.Errorf("vigie %s: exit %d\n%s", strings.Join(args, " "), code, errs)
+	}
 }

@@ -80,11 +80,7 @@ func (c *routeCase) expectGrounds(record string) {
 
 func (c *routeCase) readCourtFile(record string) string {
 	file := filepath.Join(c.t.TempDir(), "dossier.zip")
-	// On a slow machine, the sign-in is so old by now that the export asks for the password.
-	export := []string{"hit", "export", record, "--to", file, "--recipient", "Parquet", "--reason", "requisition 1/2027"}
-	if code, out, errs := c.admin.run(c.t.Context(), accountPassword+"\n", export...); code != exitOK {
-		c.t.Fatalf("%v: %s%s", export, out, errs)
-	}
+	c.admin.ok("hit", "export", record, "--to", file, "--recipient", "Parquet", "--reason", "requisition 1/2027")
 	return c.admin.ok("audit", "verify", file) + string(readZip(c.t, file)["dossier.html"])
 }
 

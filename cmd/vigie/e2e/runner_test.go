@@ -81,12 +81,24 @@ func (c *cli) runProcess(ctx context.Context, stdin string, args ...string) (cod
 	return cmd.ProcessState.ExitCode(), out.String(), errs.String()
 }
 
+// asksForPassword is in the error of a command that needs a fresh proof, and has no password on standard input.
+const asksForPassword = "needs your password again"
+
+// runProving runs a command, and gives the password if it is asked for. On a slow machine, any sign-in may be too old for an export.
+func (c *cli) runProving(args ...string) (code int, stdout, stderr string) {
+	code, stdout, stderr = c.run(c.t.Context(), "", args...)
+	if strings.Contains(stderr, asksForPassword) {
+		return c.run(c.t.Context(), accountPassword+"\n", args...)
+	}
+	return code, stdout, stderr
+}
+
 // ok runs a command that must succeed, again while a busy machine elects a leader or keeps a node
 // from answering: nothing was changed then. A change of the cluster may be asked for twice.
 func (c *cli) ok(args ...string) string {
 	c.t.Helper()
 	for late := time.Now().Add(patience); ; time.Sleep(50 * time.Millisecond) {
-		code, out, errs := c.run(c.t.Context(), "", args...)
+		code, out, errs := c.runProving(args...)
 		if code == exitOK {
 			return out
 		}
@@ -101,7 +113,7 @@ func (c *cli) ok(args ...string) string {
 // fails runs a command that must fail with a code and say something.
 func (c *cli) fails(code int, want string, args ...string) {
 	c.t.Helper()
-	got, out, errs := c.run(c.t.Context(), "", args...)
+	got, out, errs := c.runProving(args...)
 	if got != code || !strings.Contains(out+errs, want) {
 		c.t.Errorf("vigie %s: exit %d, want %d and %q\n%s%s", strings.Join(args, " "), got, code, want, out, errs)
 	}
