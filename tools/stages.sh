@@ -2,7 +2,8 @@
 # usage: stages.sh [--resume] TARGET...
 #
 # Makes the targets one after another, since the race detector beside real processes starves their timeouts. It ends with
-# each stage's result and the count of skipped tests by reason, which it keeps in var/stages with the logs.
+# each stage's result and the count of skipped tests by reason, which it keeps in var/stages with the logs. The log of a failure,
+# which has the seeds of its random tests, also goes into var/stages/failed, where no later run replaces it.
 # With --resume it goes on after a failure, and leaves out the stages that have passed on this very commit at this SIZE.
 # With VIGIE_STRICT_SKIPS=1, a stage fails if a test skips for a reason that expected-skips.txt does not list.
 set -uo pipefail
@@ -37,7 +38,9 @@ run_stage() {
     "${MAKE:-make}" --no-print-directory -j1 "$1" 2>&1 | tee "$dir/$1.log" || result=FAILED
   if [ -n "${VIGIE_STRICT_SKIPS:-}" ] && print_unexpected_skips "$dir/$1.skips"; then result=FAILED; fi
   printf '%-16s %s  %s %s %6d s\n' "$1" $result "$commit" "${SIZE:-small}" $((SECONDS - began)) >"$dir/$1.result"
-  [ $result = passed ]
+  [ $result = passed ] && return
+  install -D -m 0644 "$dir/$1.log" "$dir/failed/$1-$commit-$(date -u +%Y%m%dT%H%M%S).log"
+  return 1
 }
 
 status=0

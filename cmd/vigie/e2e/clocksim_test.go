@@ -3,12 +3,9 @@
 package e2e
 
 import (
-	"cmp"
 	"fmt"
 	"math/rand/v2"
 	"net/http"
-	"os"
-	"strconv"
 	"strings"
 	"testing"
 	"time"
@@ -52,8 +49,7 @@ func (w *region) settle(skipped time.Duration) {
 func TestE2EWrongClocks(t *testing.T) {
 	const day = 24 * time.Hour
 	t.Parallel()
-	seed, _ := strconv.ParseUint(cmp.Or(os.Getenv("RAPID_SEED"), "2026"), 10, 64)
-	seed, rounds := cmp.Or(seed, rand.Uint64()), 30
+	seed, rounds := chooseSeed(t), 30
 	if !testkit.RunsSize(testkit.Large) {
 		rounds = 8
 	}

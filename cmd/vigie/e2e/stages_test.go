@@ -27,3 +27,17 @@ func TestAnUnexpectedSkipFailsItsStage(t *testing.T) {
 		}
 	}
 }
+
+func TestAFailedStageKeepsItsLog(t *testing.T) {
+	t.Parallel()
+	stages, err := filepath.Abs(repoRoot + "/tools/stages.sh")
+	must(t, err)
+	dir := t.TempDir()
+	writeFile(t, filepath.Join(dir, "Makefile"), []byte("stage:\n\t@echo seed $$SEED && [ $$SEED != 7 ]\n"))
+	runOutside(t, dir, "sh", "-c", `SEED=7 "$0" stage; SEED=8 "$0" stage`, stages)
+	kept, err := filepath.Glob(filepath.Join(dir, "var/stages/failed/stage-*.log"))
+	must(t, err)
+	if len(kept) != 1 || !strings.Contains(string(readFile(t, kept[0])), "seed 7") {
+		t.Errorf("the kept logs are %v, want that of the failed run alone", kept)
+	}
+}
