@@ -10,7 +10,7 @@ import (
 )
 
 // version is the release that this tree leads to. The Makefile reads it here, and has the linker replace it with what git says.
-var version = "v1.5.0"
+var version = "v2.0.0"
 
 func main() {
 	os.Exit(Run(root.WatchSignals(), os.Args[1:], os.Stdin, os.Stdout, os.Stderr, os.Getenv))

@@ -139,7 +139,7 @@ const (
 	RestoresLevel uint16 = 14
 )
 
-// Feature level 15, release 1.6.0.
+// Feature level 15, release 2.0.0.
 const (
 	// DismissalsLevel is the feature level from which keys and invitations end with their maker's rights, an account remembers the roles
 	// that it has lost, and accounts and keys wait after a restore.

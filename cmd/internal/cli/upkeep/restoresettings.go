@@ -31,7 +31,7 @@ func guardRetention(env *cli.Env, c *config.Config) error {
 	if err != nil {
 		return fmt.Errorf("this backup holds no settings: write its retention into %s before the first start: %w", c.Path(), err)
 	}
-	env.Note("This backup is from before version 1.6.0, and holds no settings. Nothing is erased by its age " +
+	env.Note("This backup is from before version 2.0.0, and holds no settings. Nothing is erased by its age " +
 		"until you have set them: vigie settings set retention.ended=30d retention.audit=5y")
 	return nil
 }
