@@ -3,7 +3,6 @@
 package e2e
 
 import (
-	"encoding/json"
 	"math/rand/v2"
 	"net/http"
 	"path/filepath"
@@ -12,15 +11,16 @@ import (
 	"sync"
 	"testing"
 
-	"vigie/api/client"
 	"vigie/cluster/clustertest"
 	"vigie/internal/testkit"
 	"vigie/watchlist/command"
 )
 
-// upgradeStep is the upgrade of one machine.
+// upgradeStep is the upgrade of one machine, or of several in one go.
 type upgradeStep struct {
 	machine string
+	// others are upgraded just before machine, with no check in between.
+	others []string
 	// desks names where further cases begin just before, and end just after.
 	desks []string
 	// cutOff, if set, is a post that has no link meanwhile, and unsent verdicts.
@@ -38,7 +38,7 @@ func TestE2EUpgradeCountry(t *testing.T) {
 	t.Parallel()
 	t.Run("home first", func(t *testing.T) {
 		t.Parallel()
-		newWorkingCountry(t).upgrade([]upgradeStep{
+		newWorkingCountry(t, eighthRelease).upgrade([]upgradeStep{
 			{machine: "node2", desks: []string{"dakar"}, cutOff: "rosso", leader: "node2", exporters: []int{0, 1}},
 			{machine: "node1", desks: []string{"dakar", "rosso"}, leader: "node3"},
 			{machine: "node3", desks: []string{"dakar"}, cutOff: "rosso"},
@@ -47,7 +47,7 @@ func TestE2EUpgradeCountry(t *testing.T) {
 	})
 	t.Run("home last", func(t *testing.T) {
 		t.Parallel()
-		newWorkingCountry(t).upgrade([]upgradeStep{
+		newWorkingCountry(t, eighthRelease).upgrade([]upgradeStep{
 			{machine: "kidira", desks: []string{"kidira"}, cutOff: "kidira"},
 			{machine: "bamako"},
 			{machine: "node3"},
@@ -57,10 +57,21 @@ func TestE2EUpgradeCountry(t *testing.T) {
 	})
 }
 
+// TestE2EUpgradeOlderCountry takes a working country from 1.4.0, which can't work beside this tree. So the partner, all members and the
+// posts are upgraded in one go, while one post is cut off.
+func TestE2EUpgradeOlderCountry(t *testing.T) {
+	testkit.MarkSize(t, testkit.Large)
+	t.Parallel()
+	newWorkingCountry(t, seventhRelease).upgrade([]upgradeStep{
+		{others: []string{"bamako", "node1", "node2", "node3", "rosso"}, machine: "kidira", cutOff: "kidira"},
+	})
+}
+
 // workingCountry is Senegal, with three voters and two edge posts, and its partner Mali.
 type workingCountry struct {
 	t          *testing.T
 	rng        *rand.Rand
+	release    string
 	home, mali *clustertest.Cluster
 	// desks are dakar, kidira, rosso and bamako.
 	desks    map[string]*lifeWorld
@@ -68,8 +79,8 @@ type workingCountry struct {
 	clerk    *cli
 }
 
-func newWorkingCountry(t *testing.T) *workingCountry {
-	w := &workingCountry{t: t, rng: rand.New(rand.NewPCG(chooseSeed(t), 0)), desks: map[string]*lifeWorld{}}
+func newWorkingCountry(t *testing.T, release string) *workingCountry {
+	w := &workingCountry{t: t, release: release, rng: rand.New(rand.NewPCG(chooseSeed(t), 0)), desks: map[string]*lifeWorld{}}
 	w.home = w.startMachines(clustertest.Options{Country: "SEN", Partners: true}, "node1", "node2", "node3")
 	w.mali = w.startMachines(clustertest.Options{Country: "MLI", Partners: true}, "bamako")
 	pairCountries(t, w.home, w.mali)
@@ -83,7 +94,7 @@ func newWorkingCountry(t *testing.T) *workingCountry {
 }
 
 func (w *workingCountry) startMachines(opt clustertest.Options, names ...string) *clustertest.Cluster {
-	opt.Binary, opt.Nodes = findRelease(w.t, eighthRelease), len(names)
+	opt.Binary, opt.Nodes = findRelease(w.t, w.release), len(names)
 	opt.Set = map[string]string{"watch.stop_at": "0"} // One officer meets all the wanted men.
 	c := startNodes(w.t, opt)
 	for i, name := range names {
@@ -125,7 +136,9 @@ func (w *workingCountry) disableAccount(post, login string) {
 
 // upgrade takes the steps. One set of cases spans them all, and a step may have further ones.
 func (w *workingCountry) upgrade(steps []upgradeStep) {
+	checkSettings := w.varySettings()
 	w.startSearches()
+	checkGates := w.makeGates()
 	lasting := slices.Concat(
 		w.makeCases(linkedStories, "dakar", "kidira", "rosso"),
 		w.makeCases([]upgradeStory{unreferredWarrant, mistakenMerge, refusedForeignAlert}, "dakar", "kidira"),
@@ -134,7 +147,7 @@ func (w *workingCountry) upgrade(steps []upgradeStep) {
 	w.playCases("before all", lasting, (*upgradeCase).begin)
 	deliverFiles := w.sendCouriers()
 	runCaseSystem := w.startCaseSystem()
-	restore := w.backUp(lasting)
+	restoreOlder := w.backUp(lasting, w.writeReleasedBackup)
 	for _, step := range steps {
 		cases := w.makeCases(linkedStories, step.desks...)
 		w.playCases("before "+step.machine, cases, (*upgradeCase).begin)
@@ -147,7 +160,10 @@ func (w *workingCountry) upgrade(steps []upgradeStep) {
 			w.checkCourtFiles(cases, voter)
 		}
 		w.checkReplicas()
+		checkGates()
 	}
+	checkSettings(newCLI(w.t, w.home))
+	restoreNewer := w.backUp(lasting, func() (file, key string) { return backUpNode(newCLI(w.t, w.home), w.home) })
 	deliverFiles()
 	runCaseSystem()
 	exchanged := w.makeCases([]upgradeStory{foreignPrisoner}, "dakar", "kidira", "rosso", "bamako")
@@ -160,46 +176,8 @@ func (w *workingCountry) upgrade(steps []upgradeStep) {
 		m.awaitRound(w.t)
 		newCLI(w.t, m.cluster).ok("audit", "verify", "--config", filepath.Join(m.cluster.Dir(m.node), "vigie.yaml"))
 	}
-	restore()
-}
-
-// sendCouriers pairs the home with the Gambia, which has no link and stays old, and puts a file on the road in each direction. The
-// returned function delivers both, and then the home's next file.
-func (w *workingCountry) sendCouriers() (deliver func()) {
-	t := w.t
-	abroad := startLastRelease(t, describeCountry("GMB"))
-	sen := &courierOffice{cli: newCLI(t, w.home), list: &listOwner{t: t, c: w.home, partner: "GMB"}}
-	gambia := &courierOffice{cli: newCLI(t, abroad), list: &listOwner{t: t, c: abroad, partner: "SEN"}}
-	sen.ok(append(initCountry(gambia.cli, "--courier"), "--courier", "--share", guideShare)...)
-	card := filepath.Join(t.TempDir(), "senegal.card")
-	fingerprint := fingerprintRE.FindString(sen.ok("partner", "card", card))
-	gambia.ok("partner", "add", card, "--fingerprint", fingerprint, "--courier", "--share", guideShare)
-	toGambia, toSenegal := sen.work(), gambia.work()
-	return func() {
-		gambia.read(toGambia)
-		gambia.checkListOf(sen)
-		sen.read(toSenegal)
-		sen.ok("entry", "show", gambia.active[0])
-		carryFile(gambia.cli, "SEN", sen.cli)
-		gambia.read(sen.work())
-		gambia.checkListOf(sen)
-	}
-}
-
-// startCaseSystem has a case system send two warrants. The returned function is its next run, which changes one of them.
-func (w *workingCountry) startCaseSystem() (runAgain func()) {
-	s := newCaseSystem(w.t, w.home)
-	same, changed := s.file("Osmodia Wxosame", nil), s.file("Pantaleone Wxochanged", nil)
-	s.send("created", same, changed)
-	s.poll()
-	return func() {
-		s.send("unchanged", same, changed)
-		s.warrants[changed]["offence"] = "trafficking"
-		id := s.send("replaced", changed).Id
-		if s.poll(); s.copies[id].Offence != "trafficking" {
-			w.t.Errorf("the cursor from before the upgrade misses a change: %+v", s.copies[id])
-		}
-	}
+	restoreOlder()
+	checkSettings(restoreNewer())
 }
 
 // startSearches has every machine search a wanted man of each country, one whose entry was merged, and one who is wanted no more.
@@ -270,45 +248,13 @@ func (w *workingCountry) setLink(post string, isUp bool) {
 	(&lifeStory{lifeWorld: w.desks[post], events: []string{"a change of the link to " + post}}).setLink(isUp)
 }
 
-// backUp makes the backup that the guide asks for, with the release's command line. The returned function restores a backup of the
-// last release with this version, and finds the home's cases as they stood.
-func (w *workingCountry) backUp(cases []*upgradeCase) (restore func()) {
-	stood := map[string]client.Adjudication{}
-	for _, c := range cases {
-		if strings.HasPrefix(c.story.name, "dakar") && c.id != "" {
-			var a client.Adjudication
-			call(w.t, w.home, 0, "GET", "/v1/adjudications/"+c.id, nil).decode(w.t, &a)
-			stood[c.id] = a
-		}
-	}
-	dir, config := w.t.TempDir(), filepath.Join(w.home.Dir(0), "vigie.yaml")
-	var key struct{ Recipient string }
-	must(w.t, w.home.Run(w.t.Context(), &key, "backup", "key", "--out", filepath.Join(dir, "backup.key")))
-	file := filepath.Join(dir, "home.vigie")
-	must(w.t, w.home.Run(w.t.Context(), nil, "backup", "--config", config, "--to", file, "--recipient", key.Recipient))
-	return func() {
-		restored := serveRestored(w.t, newCLI(w.t, w.home), file, filepath.Join(dir, "backup.key"), freeAddr(w.t))
-		for id, want := range stood {
-			var got client.Adjudication
-			must(w.t, json.Unmarshal(restored.get("/v1/adjudications/"+id), &got))
-			// Nothing vouches for a prisoner at the centre's own desk, so a restore has him compared again, unless he is to be released.
-			if want.Status == "confirmed" && want.Attention != "release" {
-				want.Status = "possible"
-			}
-			if got.Status != want.Status || len(got.Steps) != len(want.Steps) || len(got.FollowUps) != len(want.FollowUps) {
-				w.t.Errorf("the restored record is %+v, and was %+v", got, want)
-			}
-		}
-		restored.has(restored.ok("hit", "clearances"), "SEN-")
-		restored.has(restored.ok("partner", "decisions"), "14/2027")
-	}
-}
-
 // takeStep upgrades a machine, brings the link back, and makes the guide's checks.
 func (w *workingCountry) takeStep(step upgradeStep) {
-	w.t.Logf("upgrading %s", step.machine)
-	m := w.machines[slices.IndexFunc(w.machines, func(m *busyMachine) bool { return m.name == step.machine })]
-	m.upgrade(w.t, w.machines)
+	for _, name := range append(step.others, step.machine) {
+		w.t.Logf("upgrading %s", name)
+		w.findMachine(name).upgrade(w.t, w.machines)
+	}
+	m := w.findMachine(step.machine)
 	admin := newCLI(w.t, m.cluster)
 	if step.cutOff != "" {
 		w.setLink(step.cutOff, true)
@@ -330,6 +276,10 @@ func (w *workingCountry) takeStep(step upgradeStep) {
 	if step.leader != "" {
 		admin.ok("node", "transfer", step.leader)
 	}
+}
+
+func (w *workingCountry) findMachine(name string) *busyMachine {
+	return w.machines[slices.IndexFunc(w.machines, func(m *busyMachine) bool { return m.name == name })]
 }
 
 // checkReplicas fails unless the voters have one state.
