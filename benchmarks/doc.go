@@ -6,7 +6,7 @@
 // Times are wall-clock times of one run on one machine; a ratio compares two
 // things measured in the same run.
 //
-// The code in binary.go, cluster.go, link.go and request.go holds what several benchmarks need: temporary clusters and requests to a node.
+// The code in cluster.go, link.go and request.go holds what several benchmarks need: temporary clusters and requests to a node.
 //
 // The files named width… measure what work costs on a short and on a long list, in processor time and memory of real processes. They
 // read /proc, so they need Linux. make bench-width runs them from cmd/internal/cli/regiontest, which has a request for every operation.

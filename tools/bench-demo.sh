@@ -1,19 +1,9 @@
 #!/usr/bin/env bash
-# Usage: bench-demo.sh PROGRAM RELEASE
-# Compares how long the two programs' demonstrations take to be ready. They take turns, so that both meet the same machine.
+# Usage: bench-demo.sh PROGRAM
+# Prints how long the program's demonstration takes to be ready, three times.
 set -euo pipefail
 
-time_demo() {
-  "$1" demo --once --json 2>/dev/null | grep -oP '"took_ms": *\K[0-9]+'
-}
-
-ours=0
-theirs=0
 for round in 1 2 3; do
-  now=$(time_demo "$1")
-  before=$(time_demo "$2")
-  echo "round $round: $now ms, and $before ms for the release"
-  ours=$((ours + now))
-  theirs=$((theirs + before))
+  took=$("$1" demo --once --json 2>/dev/null | grep -oP '"took_ms": *\K[0-9]+')
+  echo "round $round: $took ms"
 done
-echo "$((100 * ours / theirs)) % of the release's time"

@@ -12,8 +12,6 @@ import (
 	"github.com/hashicorp/go-hclog"
 	"github.com/hashicorp/raft"
 	wal "github.com/hashicorp/raft-wal"
-
-	"vigie/matcher/eval"
 )
 
 // The product's settings of the link profile "lan" (cluster/config.go) and of its
@@ -106,20 +104,14 @@ func (n *node) Start(peers map[string]string, _ *struct{}) (err error) {
 }
 
 // Write writes and waits, as the product's clients do. A write takes from Apply until it is applied on the leader.
-func (n *node) Write(l BareLoad, rate *Rate) error {
+func (n *node) Write(l BareLoad, rate *Rate) (err error) {
 	payload := make([]byte, l.Bytes)
 	for i := range payload {
 		payload[i] = byte(i * 131)
 	}
 	write := func(_, _ int) error { return n.raft.Apply(payload, rpcTimeout).Error() }
-	_, _, _ = eval.TimeCalls(context.Background(), l.Clients, l.Warm, write)
-	begin := time.Now()
-	times, failed, last := eval.TimeCalls(context.Background(), l.Clients, l.During, write)
-	if len(times) == 0 {
-		return fmt.Errorf("no write went through: %w", last)
-	}
-	*rate = makeRate(times, failed, time.Since(begin).Seconds())
-	return nil
+	*rate, err = measureRate(context.Background(), l.Clients, l.Warm, l.During, write)
+	return err
 }
 
 func (n *node) close() error {

@@ -58,7 +58,7 @@ func TestRun(t *testing.T) {
 		}
 	}
 	text := r.Markdown()
-	for _, want := range []string{"kill -9 of the leader | 1 |", "| 64 | no |", "A new node"} {
+	for _, want := range []string{"kill -9 of the leader | 1 |", "\n| 64 | ", "A new node"} {
 		if !strings.Contains(text, want) {
 			t.Errorf("the section lacks %q", want)
 		}

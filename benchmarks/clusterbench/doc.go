@@ -3,8 +3,7 @@
 // death, restart or hand-over, new nodes, and what idle nodes send.
 //
 // All processes, the clients and the disk share one machine: a figure here is what
-// one machine does for three nodes, and the CPU seconds beside it say how much of
-// it was one node's. Entries are made up and marked as specimen.
+// one machine does for three nodes. Entries are made up and marked as specimen.
 //
 // The code in bareraft*.go is what the cluster's writes are held against: three processes that run hashicorp/raft over raft-wal and nothing
 // else.

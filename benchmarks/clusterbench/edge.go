@@ -52,11 +52,11 @@ func (b *bench) listenToPost(ctx context.Context) (err error) {
 		return err
 	}
 	b.Progress("listening to an edge post, no changes")
-	idle, err := measureTraffic(otherPIDs(post, -1), func() error { return eval.Sleep(ctx, max(b.Idle, edgeIdle)) })
+	idle, err := measureTraffic(post, func() error { return eval.Sleep(ctx, max(b.Idle, edgeIdle)) })
 	if err != nil {
 		return err
 	}
-	changing, err := measureTraffic(otherPIDs(post, -1), func() error { return b.change(ctx, b.c, post) })
+	changing, err := measureTraffic(post, func() error { return b.change(ctx, post) })
 	if err != nil {
 		return err
 	}
@@ -71,14 +71,14 @@ func (b *bench) listenToPost(ctx context.Context) (err error) {
 }
 
 // change writes entries with a template each, and waits until the post has the last one.
-func (b *bench) change(ctx context.Context, home, post *clustertest.Cluster) error {
+func (b *bench) change(ctx context.Context, post *clustertest.Cluster) error {
 	b.Progress(fmt.Sprintf("%d changes at the home of an edge post", changes))
-	list, err := b.entries(11, changes, true)
+	list, err := b.entries(11, changes)
 	if err != nil {
 		return err
 	}
 	for _, body := range list {
-		if err := benchmarks.CallPatiently(ctx, home, 0, "POST", "/v1/entries", json.RawMessage(body), nil); err != nil {
+		if err := benchmarks.CallPatiently(ctx, b.c, 0, "POST", "/v1/entries", json.RawMessage(body), nil); err != nil {
 			return err
 		}
 		if err := eval.Sleep(ctx, changeEvery); err != nil {

@@ -5,6 +5,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"time"
 
 	"github.com/prometheus/procfs"
 
@@ -21,7 +22,7 @@ type IdleTraffic struct {
 	Seconds float64 `json:"seconds"`
 	// PerHour is the bytes of both directions, and CPUPerHour the node's processor time in seconds. Both are extrapolated from Seconds.
 	PerHour    float64 `json:"bytes_per_hour"`
-	CPUPerHour CPU     `json:"cpu_seconds_per_hour"`
+	CPUPerHour float64 `json:"cpu_seconds_per_hour"`
 }
 
 // idle listens to an idle cluster of three voters and a nonvoter, for each link profile.
@@ -55,7 +56,7 @@ func (b *bench) listenToIdle(ctx context.Context, profile string) error {
 	if err != nil {
 		return err
 	}
-	heard, err := measureTraffic(otherPIDs(b.c, -1), func() error { return eval.Sleep(ctx, b.Idle) })
+	heard, err := measureTraffic(b.c, func() error { return eval.Sleep(ctx, b.Idle) })
 	if err != nil {
 		return err
 	}
@@ -70,38 +71,52 @@ func (b *bench) listenToIdle(ctx context.Context, profile string) error {
 	return nil
 }
 
-// measureTraffic returns what each of some nodes exchanges while work runs. Each has a host of its own in a clustertest.Network.
-func measureTraffic(pids []int, work func() error) (heard []IdleTraffic, err error) {
-	before, err := countLinkBytes(pids)
+// measureTraffic returns what each running node uses while work runs. Bytes are counted only on the hosts of a clustertest.Network.
+func measureTraffic(c *clustertest.Cluster, work func() error) (heard []IdleTraffic, _ error) {
+	before, err := readCounters(c)
 	if err != nil {
 		return nil, err
 	}
-	seconds, used, err := measureCPU(pids, work)
-	if err != nil {
+	begin := time.Now()
+	if err := work(); err != nil {
 		return nil, err
 	}
-	after, err := countLinkBytes(pids)
+	took := time.Since(begin)
+	after, err := readCounters(c)
 	for i := range after {
-		hours := seconds / 3600
-		heard = append(heard, IdleTraffic{Seconds: seconds, PerHour: (after[i] - before[i]) / hours, CPUPerHour: used[i].divide(hours)})
+		heard = append(heard, IdleTraffic{
+			Seconds: took.Seconds(), PerHour: (after[i].bytes - before[i].bytes) / took.Hours(),
+			CPUPerHour: (after[i].cpu - before[i].cpu).Seconds() / took.Hours(),
+		})
 	}
 	return heard, err
 }
 
-// countLinkBytes returns what has passed each node's link to the other hosts, in both directions and without Ethernet's headers.
-func countLinkBytes(pids []int) (counts []float64, _ error) {
+// counters are what a node has used so far.
+type counters struct {
+	// bytes have passed its link to the other hosts, in both directions and without Ethernet's headers.
+	bytes float64
+	cpu   time.Duration
+}
+
+// readCounters returns the counters of the running nodes.
+func readCounters(c *clustertest.Cluster) (all []counters, _ error) {
 	const ethernetHeader = 14
-	for _, pid := range pids {
-		process, err := procfs.NewProc(pid)
+	for i := range c.Len() {
+		if !c.Running(i) {
+			continue
+		}
+		process, err := procfs.NewProc(c.PID(i))
 		if err != nil {
 			return nil, fmt.Errorf("find a node: %w", err)
 		}
-		cards, err := process.NetDev()
-		if err != nil {
-			return nil, fmt.Errorf("count a node's packets: %w", err)
+		cards, cardsErr := process.NetDev()
+		user, system, err := eval.ProcessTime(process.PID)
+		if err := errors.Join(cardsErr, err); err != nil {
+			return nil, fmt.Errorf("read a node's counters: %w", err)
 		}
 		link := cards["node0"]
-		counts = append(counts, float64(link.RxBytes+link.TxBytes-ethernetHeader*(link.RxPackets+link.TxPackets)))
+		all = append(all, counters{float64(link.RxBytes + link.TxBytes - ethernetHeader*(link.RxPackets+link.TxPackets)), user + system})
 	}
-	return counts, nil
+	return all, nil
 }

@@ -64,11 +64,15 @@ func (b *bench) fill(ctx context.Context) (*target, error) {
 // row, two minutes at most: after a node was taken out, the others seal their records anew.
 func (b *bench) calm(ctx context.Context) error {
 	for quiet, end := 0, time.Now().Add(2*time.Minute); quiet < 3 && time.Now().Before(end); quiet++ {
-		_, used, err := measureCPU(otherPIDs(b.c, -1), func() error { return eval.Sleep(ctx, time.Second) })
+		nodes, err := measureTraffic(b.c, func() error { return eval.Sleep(ctx, time.Second) })
 		if err != nil {
 			return err
 		}
-		if sumCPU(used).total() > 0.3 {
+		cores := 0.0
+		for _, node := range nodes {
+			cores += node.CPUPerHour / 3600
+		}
+		if cores > 0.3 {
 			quiet = -1
 		}
 	}

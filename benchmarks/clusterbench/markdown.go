@@ -24,30 +24,20 @@ func (r *Report) Markdown() string {
 	return b.String()
 }
 
-// String is user and system time, rounded to whole units.
-func (c CPU) String() string { return fmt.Sprintf("%.0f + %.0f", c.User, c.System) }
-
 func (r *Report) writeTable(b *eval.Page) {
 	if len(r.Writes) == 0 {
 		return
 	}
 	fmt.Fprintf(b, "\n### Writes\n\nEach row is the pass with the median rate. A write takes %d bytes in the raft log.\n\n", r.PayloadBytes)
-	b.Head("clients | template | writes/s | p50 | p99 | CPU µs a write | bare raft writes/s | ratio | failed in all passes")
-	for _, l := range loads {
-		passes := slices.DeleteFunc(slices.Clone(r.Writes), func(w WritePass) bool { return w.Clients != l.clients || w.Face != l.face })
-		if len(passes) == 0 {
-			continue
-		}
+	b.Head("clients | writes/s | p50 | p99 | bare raft writes/s | ratio | failed in all passes")
+	for _, passes := range eval.GroupBy(r.Writes, func(w WritePass) int { return w.Clients }) {
 		slices.SortFunc(passes, func(x, y WritePass) int { return cmp.Compare(y.PerSecond, x.PerSecond) })
-		w, face, failed := passes[len(passes)/2], "no", 0
-		if l.face {
-			face = "yes"
-		}
+		w, failed := passes[len(passes)/2], 0
 		for _, p := range passes {
 			failed += p.Failed
 		}
-		b.Rowf("%d | %s | %.0f | %.1f | %.1f | %s / %s | %.0f | %.2f | %d", w.Clients, face, w.PerSecond, w.Latency.P50, w.Latency.P99,
-			w.Cost.Leader, w.Cost.Follower, w.Bare.PerSecond, w.PerSecond/w.Bare.PerSecond, failed)
+		b.Rowf("%d | %.0f | %.1f | %.1f | %.0f | %.2f | %d",
+			w.Clients, w.PerSecond, w.Latency.P50, w.Latency.P99, w.Bare.PerSecond, w.PerSecond/w.Bare.PerSecond, failed)
 	}
 }
 
@@ -71,7 +61,7 @@ func (r *Report) idleTable(b *eval.Page) {
 	fmt.Fprintf(b, "\n### Idle traffic\n\nMeasured over %.0f s (an edge post over 300 s) and extrapolated:\n\n", r.Idle[0].Seconds)
 	b.Head("profile | node | GB in 30 days | CPU s/h")
 	for _, t := range r.Idle {
-		b.Rowf("%s | %s | %.3f | %s", t.Profile, t.Node, t.PerHour*24*30/1e9, t.CPUPerHour)
+		b.Rowf("%s | %s | %.3f | %.0f", t.Profile, t.Node, t.PerHour*24*30/1e9, t.CPUPerHour)
 	}
 	if r.EdgeChange > 0 {
 		fmt.Fprintf(b, "\nOne change of the list (an entry with a template) costs the link of an edge post %.0f bytes.\n", r.EdgeChange)

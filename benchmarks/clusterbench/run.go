@@ -31,8 +31,6 @@ type Options struct {
 	Idle time.Duration
 	// Only, when not "", names the steps to run, separated by commas.
 	Only string
-	// Clients, when not 0, leaves out the writes by any other number of clients.
-	Clients int
 	// Progress is told each step in one line.
 	Progress func(string)
 }

@@ -4,130 +4,124 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"os"
+	"path/filepath"
 	"time"
 
 	"vigie/benchmarks"
 	"vigie/cluster/clustertest"
 	"vigie/matcher/eval"
+	"vigie/matcher/face/dlib"
 	"vigie/models"
 )
 
 // Options say what to measure and with what.
 type Options struct {
-	// Binary is the vigie program, ModelsDir where the face models are ("" to
-	// have the program find them).
+	// Binary is the vigie program, and ModelsDir has dlib's and the recommended models.
 	Binary, ModelsDir string
-	// Portrait is a JPEG of one face, at least 512 px a side; "" leaves the
-	// photo measurements out.
+	// Portrait is a JPEG of one face, at least 512 px a side.
 	Portrait []byte
-	// Queries is the number of name queries per list size, Photos of photo
-	// queries per picture and pass, Passes of the passes. RateSeconds is how long
-	// portraits are asked for at full speed.
-	Queries, Photos, Passes int
-	RateSeconds             float64
-	// ListSizes are the numbers of entries at which names are measured, rising.
-	ListSizes []int
+	// Entries is the length of the list, and Photos the number of searches with each picture.
+	Entries, Photos int
 	// Progress is told each step in one line.
 	Progress func(string)
 }
 
-// Query is one kind of match query at one list size.
-type Query struct {
+// Row has the times of one picture: until the node's answer, and of go-face alone in this process.
+type Row struct {
 	What    string       `json:"what"`
-	Entries int          `json:"entries"`
-	Gallery int          `json:"gallery"`
+	Models  string       `json:"models"`
 	Latency eval.Latency `json:"latency"`
-	// Node is the node's own time, the sum of the stages it states.
-	Node eval.Latency `json:"node_latency"`
-	// Stages is the p50 of each stage, milliseconds.
-	Stages map[string]float64 `json:"stages_p50_ms"`
-	// Found is the share of queries whose person came first.
-	Found float64 `json:"rank_1"`
-
-	took, node []time.Duration
-	stages     map[string][]time.Duration
+	GoFace  eval.Latency `json:"go_face_latency"`
 }
 
 // Report is the content of core.json.
 type Report struct {
-	Names []Query `json:"names"`
-	// Photos are the queries of all passes, PhotoPasses each pass alone.
-	Photos      []Query     `json:"photos"`
-	PhotoPasses []PhotoPass `json:"photo_passes"`
-	Rates       []Rate      `json:"portraits_per_second"`
-	// WorkersMB is the memory in RAM of a node with two face workers and an empty
-	// list after photos, 0 when the system doesn't tell.
-	WorkersMB float64 `json:"two_workers_rss_mb"`
-	// RecommendedMB is the same with the recommended models.
-	RecommendedMB float64     `json:"recommended_rss_mb"`
-	Goals         []eval.Goal `json:"photo_goals"`
+	Entries int   `json:"entries"`
+	Rows    []Row `json:"rows"`
 }
 
-// Run measures everything. It takes some minutes, needs the binary, and leaves
-// nothing behind.
-func Run(ctx context.Context, opt Options) (*Report, error) {
-	r := &Report{}
-	b := &bench{Options: opt, report: r, model: models.DlibModel}
-	if err := b.onFreshCluster(ctx, 3, b.queries); err != nil {
+// Run measures both pictures with dlib alone, and the portrait with the recommended models. It leaves nothing behind.
+func Run(ctx context.Context, o Options) (*Report, error) {
+	photos, err := makePhotos(o.Portrait)
+	if err != nil {
 		return nil, err
 	}
-	if opt.Portrait != nil {
-		if err := b.onFreshCluster(ctx, 1, b.photoPath); err != nil {
-			return nil, err
-		}
-		if err := b.measurePair(ctx); err != nil {
-			return nil, err
-		}
-		r.Goals = goals(r)
+	ref, err := dlib.OpenReference(o.ModelsDir)
+	if err != nil {
+		return nil, fmt.Errorf("load go-face: %w", err)
 	}
-	return r, nil
+	defer ref.Close()
+	r := &Report{Entries: o.Entries}
+	if err := r.measureNode(ctx, o, "", ref, photos); err != nil {
+		return nil, err
+	}
+	return r, r.measureNode(ctx, o, models.RecommendedRecipe, ref, photos[:1])
 }
 
-// RunRecommended measures only the portrait and the memory with the recommended models.
-func RunRecommended(ctx context.Context, opt Options) (*Report, error) {
-	r := &Report{}
-	b := &bench{Options: opt, report: r}
-	err := b.measurePair(ctx)
-	r.Goals = judgeRecommended(r, r.passes(0))
-	return r, err
-}
-
-type bench struct {
-	Options
-	cluster *clustertest.Cluster
-	report  *Report
-	// entries counts what the list holds.
-	entries int
-	// recipe is the nodes' second encoder, "" for none, and model that of their templates.
-	recipe, model string
-}
-
-// onFreshCluster runs a phase on new nodes with an empty list. A node alone has
-// two face workers.
-func (b *bench) onFreshCluster(ctx context.Context, nodes int, phase func(context.Context) error) error {
-	var err error
-	b.cluster, err = benchmarks.StartCluster(ctx, clustertest.Options{
-		Binary: b.Binary, Nodes: nodes, Faces: nodes == 1, Workers: 2, ModelsDir: b.ModelsDir,
-		Set: map[string]string{"faces.second.recipe": b.recipe}, Progress: b.Progress,
+// measureNode adds a row for each photo. Its node has two face workers, and the second encoder of a recipe unless that is "".
+func (r *Report) measureNode(ctx context.Context, o Options, recipe string, ref *dlib.Reference, photos []photo) (err error) {
+	c, err := benchmarks.StartCluster(ctx, clustertest.Options{
+		Binary: o.Binary, Nodes: 1, Faces: true, Workers: 2, ModelsDir: o.ModelsDir, Set: map[string]string{"faces.second.recipe": recipe},
 	})
 	if err != nil {
 		return err
 	}
-	b.entries = 0
-	return errors.Join(phase(ctx), benchmarks.RemoveCluster(b.cluster))
-}
-
-// queries measures name queries at each size of the list.
-func (b *bench) queries(ctx context.Context) error {
-	for _, size := range b.ListSizes {
-		b.Progress(fmt.Sprintf("import up to %d entries", size))
-		if err := b.fill(ctx, size); err != nil {
-			return fmt.Errorf("import up to %d entries: %w", size, err)
+	defer func() { err = errors.Join(err, benchmarks.RemoveCluster(c)) }()
+	o.Progress(fmt.Sprintf("importing %d entries", o.Entries))
+	if err := fill(ctx, c, recipe, o.Entries); err != nil {
+		return fmt.Errorf("import %d entries: %w", o.Entries, err)
+	}
+	for _, p := range photos {
+		o.Progress(p.what)
+		row, err := timePhoto(ctx, c, ref, p, o.Photos)
+		if err != nil {
+			return fmt.Errorf("%s: %w", p.what, err)
 		}
-		b.Progress(fmt.Sprintf("name queries among %d entries", b.entries))
-		if err := b.names(ctx); err != nil {
-			return fmt.Errorf("name queries: %w", err)
-		}
+		row.Models = o.describeModels(recipe)
+		r.Rows = append(r.Rows, row)
 	}
 	return nil
+}
+
+func (o Options) describeModels(recipe string) string {
+	if recipe == "" {
+		return "dlib alone"
+	}
+	if _, err := os.Stat(filepath.Join(o.ModelsDir, models.Detector().Name)); err != nil {
+		return "both encoders, without YuNet"
+	}
+	return "recommended"
+}
+
+// timePhoto searches so many times, after five that are not counted, and runs go-face between the searches.
+func timePhoto(ctx context.Context, c *clustertest.Cluster, ref *dlib.Reference, p photo, count int) (Row, error) {
+	const warm = 5
+	var ours, theirs []time.Duration
+	for i := range warm + count {
+		if i%p.perFace == 0 {
+			start := time.Now()
+			if found, err := ref.Faces(p.file); err != nil || len(found) != 1 {
+				return Row{}, errors.Join(fmt.Errorf("go-face found %d faces", len(found)), err)
+			}
+			theirs = append(theirs, time.Since(start))
+		}
+		start := time.Now()
+		if err := benchmarks.Call(ctx, c, 0, "POST", "/v1/match", p.body, nil); err != nil {
+			return Row{}, err
+		}
+		ours = append(ours, time.Since(start))
+	}
+	return Row{What: p.what, Latency: eval.Summarise(ours[warm:]), GoFace: eval.Summarise(theirs)}, nil
+}
+
+// Markdown gives the section of the area's page in docs/benchmarks.
+func (r *Report) Markdown() string {
+	var b eval.Page
+	b.Head(fmt.Sprintf("photo, among %d entries | models | p50 | p99 | go-face alone, p50 | ratio", r.Entries))
+	for _, row := range r.Rows {
+		b.Rowf("%s | %s | %.1f | %.1f | %.1f | %.2f",
+			row.What, row.Models, row.Latency.P50, row.Latency.P99, row.GoFace.P50, row.Latency.P50/row.GoFace.P50)
+	}
+	return b.String()
 }

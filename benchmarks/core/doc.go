@@ -1,3 +1,5 @@
-// Package core measures the time to an answer on real processes on this machine: name queries on three nodes, and photos on
-// one, beside go-face and with their stages.
+// Package core measures the time from a photo to its answer on a real node, beside go-face.
+//
+// Its Go benchmarks measure a node under load and after a kill, and on processors with fewer instruction sets. Run them with
+// make bench-load and make bench-kernels.
 package core

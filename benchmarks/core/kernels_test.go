@@ -8,34 +8,22 @@ import (
 	"testing"
 	"time"
 
-	"vigie/benchmarks"
 	"vigie/matcher/eval"
 	"vigie/models"
 )
 
-// BenchmarkKernels measures the time from a portrait to its answer on nodes that see fewer instruction sets, and in the last release.
+// BenchmarkKernels measures the time from a portrait to its answer on nodes that see fewer instruction sets.
 // Run it with make bench-kernels.
 func BenchmarkKernels(b *testing.B) {
-	if os.Getenv("VIGIE_LAST_RELEASE") == "" {
-		b.Skip("make bench-kernels runs this")
-	}
 	b.Run("Recommended", func(b *testing.B) { compareKernels(b, models.RecommendedRecipe) })
 	b.Run("Dlib", func(b *testing.B) { compareKernels(b, "") })
 }
 
 func compareKernels(b *testing.B, recipe string) {
-	now, released := os.Getenv("VIGIE_BINARY"), os.Getenv("VIGIE_LAST_RELEASE")
 	nodes := map[string]*measuredNode{
-		"best":          startNodeOn(b, now, recipe, nil),
-		"best-released": startNodeOn(b, released, recipe, nil),
-		"avx2":          startNodeOn(b, now, recipe, preload(b, "noavx512.so")),
-		"avx2-released": startNodeOn(b, released, recipe, preload(b, "noavx512.so")),
-		"v2":            startNodeOn(b, now, recipe, preload(b, "noavx.so")),
-	}
-	for _, n := range nodes {
-		must(b, n.fill(b.Context(), *listSize))
-		must(b, benchmarks.AwaitTextIndex(b.Context(), n.cluster))
-		awaitIdle(b, n.cluster.PID(0))
+		"best": startNode(b, recipe, nil),
+		"avx2": startNode(b, recipe, preload(b, "noavx512.so")),
+		"v2":   startNode(b, recipe, preload(b, "noavx.so")),
 	}
 	// An administrator's answers are not padded. The nodes take turns, so that a changing load weighs on all.
 	times := map[string][]time.Duration{}
@@ -46,10 +34,8 @@ func compareKernels(b *testing.B, recipe string) {
 			times[name] = append(times[name], took)
 		}
 	}
-	findMedian := func(name string) float64 { return eval.Summarise(times[name]).P50 }
-	b.ReportMetric(findMedian("best"), "ms-best")
-	for _, pair := range [][2]string{{"v2", "best"}, {"avx2", "best"}, {"best", "best-released"}, {"avx2", "avx2-released"}} {
-		b.ReportMetric(findMedian(pair[0])/findMedian(pair[1]), pair[0]+"/"+pair[1])
+	for _, name := range []string{"avx2", "v2"} {
+		b.ReportMetric(eval.Summarise(times[name]).P50/eval.Summarise(times["best"]).P50, name+"/best")
 	}
 }
 

@@ -5,28 +5,39 @@ import (
 	"fmt"
 
 	"vigie/benchmarks"
+	"vigie/cluster/clustertest"
 	"vigie/matcher/eval"
 	"vigie/models"
 )
 
-// fill imports made-up entries with a name and a template each until the list
-// holds size entries.
-func (b *bench) fill(ctx context.Context, size int) error {
-	n := size - b.entries
-	if n <= 0 {
-		return nil
+// findModel returns the model of a node's templates: that of dlib with the second encoder of a recipe, or of dlib alone for "".
+func findModel(recipe string) (string, error) {
+	if recipe == "" {
+		return models.DlibModel, nil
 	}
-	draw, err := prepareTemplates(b.model, uint64(size))
+	second, err := models.OpenRecipe(recipe)
+	if err != nil {
+		return "", err
+	}
+	return second.CompositeModel(), nil
+}
+
+// listSeed is that of the entries' names and templates.
+const listSeed = 7
+
+// fill imports made-up entries with a name and a template each.
+func fill(ctx context.Context, c *clustertest.Cluster, recipe string, size int) error {
+	model, err := findModel(recipe)
 	if err != nil {
 		return err
 	}
-	names := eval.Names(uint64(size)+7, n)
-	entry := func(i int) map[string]any { return benchmarks.MakeEntry(names[i], draw(), b.model) }
-	if _, err := benchmarks.Import(ctx, b.cluster, fmt.Sprint("bench-", size), n, entry); err != nil {
+	draw, err := prepareTemplates(model, listSeed)
+	if err != nil {
 		return err
 	}
-	b.entries = size
-	return nil
+	names := eval.Names(listSeed, size)
+	_, err = benchmarks.Import(ctx, c, "bench", size, func(i int) map[string]any { return benchmarks.MakeEntry(names[i], draw(), model) })
+	return err
 }
 
 // prepareTemplates returns a function that draws templates of a model, which may be composite.

@@ -44,58 +44,38 @@ func (g *gateLoad) stop() {
 	g.senders.Wait()
 }
 
-func measureGateAlone(b *testing.B, now, released *measuredNode) {
-	rates := map[*measuredNode]float64{}
-	for range rounds {
-		for _, n := range []*measuredNode{now, released} {
-			start := time.Now()
-			g := n.startGate(b.Context())
-			time.Sleep(2 * time.Second)
-			g.stop()
-			rates[n] += float64(g.answered.Load()) / time.Since(start).Seconds() / rounds
-		}
-	}
-	b.ReportMetric(rates[now], "photos/s")
-	b.ReportMetric(rates[now]/rates[released], "ratio")
+func (n *measuredNode) measureGateAlone(b *testing.B) {
+	start := time.Now()
+	g := n.startGate(b.Context())
+	time.Sleep(10 * time.Second)
+	g.stop()
+	b.ReportMetric(float64(g.answered.Load())/time.Since(start).Seconds(), "photos/s")
 }
 
-// officerTimes are an officer's answers by the kind of search, and the node's largest memory after any of them.
-type officerTimes struct {
-	took      map[string][]time.Duration
-	refused   int64
-	megabytes float64
-}
-
-func (n *measuredNode) timeOfficer(b *testing.B, searches int) officerTimes {
-	times := officerTimes{took: map[string][]time.Duration{}}
-	for i, name := range eval.Names(uint64(n.entries)+7, searches) {
+// timeOfficer returns the times of an officer's answers by the kind of search, and counts the refusals.
+func (n *measuredNode) timeOfficer(b *testing.B) (times map[string][]time.Duration, refused int64) {
+	times = map[string][]time.Duration{}
+	for i, name := range eval.Names(listSeed, 100) {
 		byName := encodeSearch("names", "full", eval.Misspell(uint64(i), name))
 		for kind, body := range map[string]json.RawMessage{"name": byName, "photo": n.portrait.body} {
 			took, err := n.timeRequest(b.Context(), n.officer, "/v1/match", body)
 			if err != nil {
-				times.refused++
+				refused++
 			}
-			times.took[kind] = append(times.took[kind], took)
+			times[kind] = append(times[kind], took)
 		}
-		megabytes, err := resident(n.cluster.PID(0))
-		must(b, err)
-		times.megabytes = max(times.megabytes, megabytes)
 	}
-	return times
+	return times, refused
 }
 
 // measureOfficer reports an officer's 95th percentile beside the gate, over that at an idle node.
-func measureOfficer(b *testing.B, n *measuredNode, searches int) {
-	idle := n.timeOfficer(b, searches)
+func (n *measuredNode) measureOfficer(b *testing.B) {
+	idle, refusedIdle := n.timeOfficer(b)
 	g := n.startGate(b.Context())
-	busy := n.timeOfficer(b, searches)
+	busy, refusedBusy := n.timeOfficer(b)
 	g.stop()
-	for kind := range idle.took {
-		p95 := eval.Summarise(busy.took[kind]).P95
-		b.ReportMetric(p95, "ms-"+kind)
-		b.ReportMetric(p95/eval.Summarise(idle.took[kind]).P95, "ratio-"+kind)
+	for kind := range idle {
+		b.ReportMetric(eval.Summarise(busy[kind]).P95/eval.Summarise(idle[kind]).P95, "ratio-"+kind)
 	}
-	b.ReportMetric(float64(idle.refused+busy.refused+g.refused.Load()), "refused")
-	b.ReportMetric(idle.megabytes, "MB-idle")
-	b.ReportMetric(busy.megabytes, "MB")
+	b.ReportMetric(float64(refusedIdle+refusedBusy+g.refused.Load()), "refused")
 }

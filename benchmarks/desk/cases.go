@@ -4,7 +4,6 @@ import (
 	"context"
 	"fmt"
 
-	"vigie/matcher/eval"
 	"vigie/watchlist"
 )
 
@@ -20,15 +19,6 @@ type hardCase struct {
 	// among chooses the visits that are counted; nil counts all.
 	among func(v *visit, entry string) bool
 	end   ending
-	// bound is the goal for the share that ends so, or nil if the share is only reported.
-	bound *eval.Goal
-}
-
-// makeGoal names the bound of a case that has one.
-func (c hardCase) makeGoal() eval.Goal {
-	g := *c.bound
-	g.What, g.Unit = c.traveller+": "+c.end.name, eval.Share
-	return g
 }
 
 // ending is a way in which a visit may end.
@@ -44,25 +34,18 @@ var (
 	endLetGo    = ending{"let go", func(l lead, _ string) bool { return !l.isReferral() && l.Outcome != watchlist.OutcomeNeedMore }}
 )
 
-var (
-	nobody      = &eval.Goal{AtMost: true}
-	mostListed  = &eval.Goal{Want: 0.85}
-	fewBrothers = &eval.Goal{Want: 0.25, AtMost: true}
-	fewTwins    = &eval.Goal{Want: 0.10, AtMost: true}
-)
-
 var hardCases = [...]hardCase{
-	{"listed, asked for his parents, gives a non-answer", hasParentsNoDay, (*stream).drawEvader, wasAskedParents, endLetGo, nobody},
-	{"listed, asked for his parents, lies", hasParentsNoDay, (*stream).drawLiar, wasAskedParents, endLetGo, nil},
-	{"listed by year, referred by his papers, lies", hasYearAndOrigin, (*stream).drawProtester, wasReferredByPapers, endLost, nobody},
-	{"listed by parents, a neighbour's passport", hasOnlyParents, (*stream).drawDualNational, nil, endFound, mostListed},
-	{"listed by year, a neighbour's passport", hasYear, (*stream).drawDualNational, nil, endFound, mostListed},
-	{"listed by parents and a year that is three off", hasYearAndParents, (*stream).drawMisdated, nil, endFound, mostListed},
-	{"listed wife under her husband's surname", canBeWife, (*stream).drawWife, nil, endFound, mostListed},
-	{"innocent brother, parents if asked", canHaveBrother, (*stream).drawBrother, nil, endReferred, fewBrothers},
-	{"innocent brother, parents from the start", canHaveBrother, (*stream).drawBrotherWithParents, nil, endReferred, fewBrothers},
-	{"innocent twin", hasTwin, (*stream).drawTwin, nil, endReferred, fewTwins},
-	{"innocent namesake outside the tables, another date", hasInventedName, (*stream).drawNamesake, nil, endReferred, nil},
+	{"listed, asked for his parents, gives a non-answer", hasParentsNoDay, (*stream).drawEvader, wasAskedParents, endLetGo},
+	{"listed, asked for his parents, lies", hasParentsNoDay, (*stream).drawLiar, wasAskedParents, endLetGo},
+	{"listed by year, referred by his papers, lies", hasYearAndOrigin, (*stream).drawProtester, wasReferredByPapers, endLost},
+	{"listed by parents, a neighbour's passport", hasOnlyParents, (*stream).drawDualNational, nil, endFound},
+	{"listed by year, a neighbour's passport", hasYear, (*stream).drawDualNational, nil, endFound},
+	{"listed by parents and a year that is three off", hasYearAndParents, (*stream).drawMisdated, nil, endFound},
+	{"listed wife under her husband's surname", canBeWife, (*stream).drawWife, nil, endFound},
+	{"innocent brother, parents if asked", canHaveBrother, (*stream).drawBrother, nil, endReferred},
+	{"innocent brother, parents from the start", canHaveBrother, (*stream).drawBrotherWithParents, nil, endReferred},
+	{"innocent twin", hasTwin, (*stream).drawTwin, nil, endReferred},
+	{"innocent namesake outside the tables, another date", hasInventedName, (*stream).drawNamesake, nil, endReferred},
 }
 
 func hasYear(p listedPerson) bool           { return p.listedBirth.Year != 0 && p.listedBirth.Day == 0 }

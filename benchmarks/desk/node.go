@@ -3,7 +3,6 @@ package desk
 import (
 	"context"
 	"encoding/json"
-	"errors"
 	"fmt"
 	"time"
 
@@ -236,20 +235,4 @@ func (n *node) search(ctx context.Context, key string, p papers) (l lead, err er
 	}
 	err = n.call(ctx, key, "POST", "/v1/match", probe, &l)
 	return l, err
-}
-
-// startWithList starts a node without a second encoder, and enrols so many persons of a stream. The caller closes the node.
-func startWithList(ctx context.Context, binary string, s *stream, entries int) (*node, error) {
-	list := make([]listedPerson, entries)
-	for i := range list {
-		list[i] = s.drawListed()
-	}
-	n, err := startNode(ctx, binary, dlibAlone(), nil)
-	if err != nil {
-		return nil, err
-	}
-	if err := n.enrol(ctx, list); err != nil {
-		return nil, errors.Join(err, n.close())
-	}
-	return n, nil
 }

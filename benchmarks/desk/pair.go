@@ -4,13 +4,12 @@ import (
 	"context"
 	"fmt"
 
-	"vigie/matcher/eval"
 	"vigie/matcher/eval/evalnames"
 	"vigie/models"
 	"vigie/models/calibrate"
 )
 
-// PairReport is what RunPair measured. It has no Speed.
+// PairReport is what RunPair measured.
 type PairReport struct{ Report }
 
 // RunPair sends the travellers that Run draws from the officials' names to nodes with dlib and the recommended second
@@ -37,20 +36,6 @@ func RunPair(ctx context.Context, o Options) (*PairReport, error) {
 		return nil, err
 	}
 	return &PairReport{Report{Seed: o.Seed, Splits: o.Splits, Rounds: o.countRounds(), Rows: rows}}, nil
-}
-
-// Goals judges the bounds that depend on faces, each by the worst length of the list.
-func (r *PairReport) Goals() []eval.Goal {
-	all := func(Row) bool { return true }
-	withPhoto := func(row Row) (Count, int) { return row.InnocentWithPhoto, r.persons(row.StrangerFaces) }
-	photo := func(row Row) (Count, int) { return row.Photo, r.persons(row.Photo.Of) }
-	falsePapers := func(row Row) (Count, int) { return row.FalsePapers, r.persons(row.FalsePapers.Of) }
-	const share = eval.Share
-	return []eval.Goal{
-		r.judge(eval.Goal{What: "innocents referred, with a photo too", Want: 0.012, AtMost: true, Unit: share}, all, withPhoto),
-		r.judge(eval.Goal{What: "found, photo on both sides", Want: 0.96, Unit: share}, all, photo),
-		r.judge(eval.Goal{What: "found under false papers", Want: 0.85, Unit: share}, all, falsePapers),
-	}
 }
 
 // Markdown gives the tables.

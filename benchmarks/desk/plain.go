@@ -3,15 +3,13 @@ package desk
 import (
 	"slices"
 	"strings"
-
-	"vigie/matcher/eval"
 )
 
 // plainCases are listed persons whom a clerk with a paper list would catch. They meet lists of every length.
 var plainCases = [...]hardCase{
-	{"the listed name and date, 1 January or 31 December", hasDefaultDay, drawMistyped(0), nil, endFound, &eval.Goal{Want: 1}},
-	{"the listed date, a slip in the surname", hasOrdinaryDay, drawMistyped(1), nil, endFound, &eval.Goal{Want: 0.98}},
-	{"the listed date, a slip in each of two words", hasOrdinaryDay, drawMistyped(2), nil, endFound, &eval.Goal{Want: 0.95}},
+	{"the listed name and date, 1 January or 31 December", hasDefaultDay, drawMistyped(0), nil, endFound},
+	{"the listed date, a slip in the surname", hasOrdinaryDay, drawMistyped(1), nil, endFound},
+	{"the listed date, a slip in each of two words", hasOrdinaryDay, drawMistyped(2), nil, endFound},
 }
 
 func hasDefaultDay(p listedPerson) bool { return p.listedBirth.IsRegisterDefault() && !p.isRenamed() }

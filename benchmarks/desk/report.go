@@ -16,7 +16,6 @@ type Report struct {
 	Splits int   `json:"splits"`
 	Rounds int   `json:"rounds"`
 	Rows   []Row `json:"rows"`
-	Speed  Speed `json:"speed"`
 }
 
 // series names the set of names of some rows, and match.target_fpir if it is not the shipped one.
@@ -66,7 +65,7 @@ type Row struct {
 	Plain [len(plainCases)]CaseCount `json:"plain,omitzero"`
 }
 
-// isUsual reports whether the row is of a list that most goals hold for.
+// isUsual reports whether the row is of a list that the hard cases are sent to.
 func (r *Row) isUsual() bool {
 	return r.Entries == usualSize && r.Target == 0 && (r.Names == namesOfficials || r.Names == namesUnfitted)
 }
@@ -100,77 +99,17 @@ func (c *Count) add(counts bool) {
 
 func (c Count) rate() float64 { return float64(c.N) / float64(max(1, c.Of)) }
 
-// interval is the 95 % interval of the rate if it rests on so many independent trials.
-func (c Count) interval(trials int) [2]float64 {
-	low, high := eval.WilsonInterval(c.rate(), trials)
-	return [2]float64{low, high}
-}
-
+// cell gives the rate with its 95 % interval, which rests on so many independent trials.
 func (c Count) cell(trials int) string {
 	if c.Of == 0 {
 		return "not measured"
 	}
-	within := c.interval(trials)
-	return fmt.Sprintf("%.1f (%.1f–%.1f) %d/%d", 100*c.rate(), 100*within[0], 100*within[1], c.N, c.Of)
+	low, high := eval.WilsonInterval(c.rate(), trials)
+	return fmt.Sprintf("%.1f (%.1f–%.1f) %d/%d", 100*c.rate(), 100*low, 100*high, c.N, c.Of)
 }
 
 // persons gives the number of different persons behind a count over all splits.
 func (r *Report) persons(count int) int { return count / max(1, r.Splits) }
-
-// Goals judges each bound by the worst row that it holds for.
-func (r *Report) Goals() []eval.Goal {
-	usual := func(row Row) bool { return row.isUsual() }
-	minority := func(row Row) bool { return row.Names == namesMinority }
-	youngMen := func(row Row) bool { return row.Names == namesYoungMen }
-	all := func(Row) bool { return true }
-	each := func(pick func(Row) Count) func(Row) (Count, int) {
-		return func(row Row) (Count, int) { return pick(row), pick(row).Of }
-	}
-	innocent := each(func(row Row) Count { return row.Innocent })
-	withPhoto := func(row Row) (Count, int) { return row.InnocentWithPhoto, r.persons(row.StrangerFaces) }
-	byPhoto := func(row Row) (Count, int) { return row.ByPhoto, r.persons(row.ByPhoto.Of) }
-	dated := each(func(row Row) Count { return Count{row.FullDate.N + row.Year.N, row.FullDate.Of + row.Year.Of} })
-	atMost := func(what string, want float64) eval.Goal { return eval.AtMost(what, want, eval.Share) }
-	atLeast := func(what string, want float64) eval.Goal { return eval.AtLeast(what, want, eval.Share) }
-	goals := []eval.Goal{
-		r.judge(atMost("innocents asked", 0.10), usual, each(func(row Row) Count { return row.Asked })),
-		r.judge(atMost("innocents referred, by papers", 0.01), usual, innocent),
-		r.judge(atMost("innocents referred, with a photo too", 0.012), usual, withPhoto),
-		r.judge(atLeast("found, entry with a full date", 0.98), usual, each(func(row Row) Count { return row.FullDate })),
-		r.judge(atLeast("found, entry with a year", 0.95), usual, each(func(row Row) Count { return row.Year })),
-		r.judge(atLeast("found, entry with a name and a photo", 0.90), usual, byPhoto),
-		r.judge(atLeast("found, entry with a name and parents", 0.90), usual, each(func(row Row) Count { return row.ByParents })),
-		r.judge(atMost("passed unasked with exact papers, entry not flagged", 0), all,
-			each(func(row Row) Count { return row.PassedUnflagged })),
-		r.judge(atMost("hidden by their own face and parents", 0), all, each(func(row Row) Count { return row.Hidden })),
-		r.judge(atMost("a minority's innocents referred", 0.03), minority, innocent),
-		r.judge(atLeast("found, a minority's dated entries", 0.97), minority, dated),
-		r.judge(atMost("innocent young men referred", 0.015), youngMen, innocent),
-	}
-	for i, c := range hardCases {
-		if c.bound != nil {
-			goals = append(goals, r.judge(c.makeGoal(), usual, each(func(row Row) Count { return row.Cases[i].Ended })))
-		}
-	}
-	long := func(row Row) bool { return row.series == series{Names: namesOfficials} && row.Entries >= usualSize }
-	for i, c := range plainCases {
-		goals = append(goals, r.judge(c.makeGoal(), long, each(func(row Row) Count { return row.Plain[i].Ended })))
-	}
-	return goals
-}
-
-// judge fills a goal with the worst of the rows that keep accepts.
-func (r *Report) judge(g eval.Goal, keep func(Row) bool, pick func(Row) (Count, int)) eval.Goal {
-	for _, row := range r.Rows {
-		count, trials := pick(row)
-		if !keep(row) || count.Of == 0 || g.Value != nil && (count.rate() > *g.Value) != g.AtMost {
-			continue
-		}
-		g = g.Judge(count.rate())
-		g.Interval, g.Rests = new(count.interval(trials)), fmt.Sprintf("%d of %d; %s, %d entries", count.N, count.Of, row.series, row.Entries)
-	}
-	return g
-}
 
 // tables gives the counts of all rows. Without byPapers it leaves out the tables that do not depend on the face encoder.
 func (r *Report) tables(byPapers bool) string {

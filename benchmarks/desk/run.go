@@ -34,9 +34,7 @@ type Options struct {
 	Cache string
 	// Strangers and Listed are the travellers of each kind in each round.
 	Strangers, Listed int
-	// SpeedEntries and SpeedSearches are the list's length and the searches for the time of a search.
-	SpeedEntries, SpeedSearches int
-	Seed                        uint64
+	Seed              uint64
 	// Progress is told what is being measured.
 	Progress func(string)
 }
@@ -64,12 +62,11 @@ const (
 const (
 	partShort  = "short"
 	partStrict = "strict"
-	partSpeed  = "speed"
 )
 
-// ListParts returns the parts of a run: the series, and the time of a search.
+// ListParts returns the parts of a run.
 func ListParts() []string {
-	return []string{partShort, namesOfficials, partStrict, namesUnfitted, namesConcentrated, namesMinority, namesYoungMen, partSpeed}
+	return []string{partShort, namesOfficials, partStrict, namesUnfitted, namesConcentrated, namesMinority, namesYoungMen}
 }
 
 func (o Options) includes(part string) bool {
@@ -125,13 +122,6 @@ func Run(ctx context.Context, o Options) (*Report, error) {
 			return nil, err
 		}
 		report.Rows = append(report.Rows, rows...)
-	}
-	if !o.includes(partSpeed) {
-		return report, nil
-	}
-	o.Progress("the time of a search")
-	if report.Speed, err = measureSpeed(ctx, o, &stream{r: o.makeRandom(speedStream), names: officials}); err != nil {
-		return nil, fmt.Errorf("desk: speed: %w", err)
 	}
 	return report, nil
 }

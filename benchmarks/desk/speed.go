@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"vigie/matcher/eval"
+	"vigie/matcher/eval/evalnames"
 )
 
 // Speed is the time of a search by papers, from the request to its answer.
@@ -27,23 +28,35 @@ func (s Speed) Markdown() string {
 // searchesPerKey is the number of searches that a key makes. A node locks a key out that is shown too many entries.
 const searchesPerKey = 150
 
-// measureSpeed times a supervisor's searches, and a tenth as many of an officer.
-func measureSpeed(ctx context.Context, o Options, s *stream) (speed Speed, err error) {
-	n, err := startWithList(ctx, o.Binary, s, o.SpeedEntries)
+// MeasureSpeed times so many searches of a supervisor among so many entries, and a tenth as many of an officer.
+func MeasureSpeed(ctx context.Context, o Options, entries, searches int) (speed Speed, err error) {
+	officials, err := evalnames.ReadOfficials(o.Names)
+	if err != nil {
+		return speed, err
+	}
+	s := &stream{r: o.makeRandom(speedStream), names: officials}
+	list := make([]listedPerson, entries)
+	for i := range list {
+		list[i] = s.drawListed()
+	}
+	n, err := startNode(ctx, o.Binary, dlibAlone(), nil)
 	if err != nil {
 		return speed, err
 	}
 	defer func() { err = errors.Join(err, n.close()) }()
-	// The first searches compute the thresholds, and are not counted.
-	if _, err := n.timeStrangers(ctx, s, "supervisor", o.SpeedSearches/20); err != nil {
+	if err := n.enrol(ctx, list); err != nil {
 		return speed, err
 	}
-	supervisor, err := n.timeStrangers(ctx, s, "supervisor", o.SpeedSearches)
+	// The first searches compute the thresholds, and are not counted.
+	if _, err := n.timeStrangers(ctx, s, "supervisor", searches/20); err != nil {
+		return speed, err
+	}
+	supervisor, err := n.timeStrangers(ctx, s, "supervisor", searches)
 	if err != nil {
 		return speed, err
 	}
-	speed = Speed{Entries: o.SpeedEntries, Supervisor: eval.Summarise(supervisor)}
-	officer, err := n.timeStrangers(ctx, s, "officer", o.SpeedSearches/10)
+	speed = Speed{Entries: entries, Supervisor: eval.Summarise(supervisor)}
+	officer, err := n.timeStrangers(ctx, s, "officer", searches/10)
 	for _, took := range officer {
 		speed.OfficerMillis += 1000 * took.Seconds() / float64(len(officer))
 	}

@@ -3,7 +3,7 @@
 //
 //   data PATH N DIM        index N rows of DIM float32; answers "faiss" or "blas"
 //   queries PATH N DIM     read the queries
-//   search K FROM COUNT    search COUNT queries, one at a time
+//   search K COUNT         search the first COUNT queries, one at a time
 //
 // It answers "ok …" or "error …". search answers the nanoseconds of the whole loop by the monotonic clock, and K row
 // numbers a query, nearest first, -1 where there is none.
@@ -104,13 +104,13 @@ private:
   Matrix queries_;
 
   std::string search(std::istream &in) {
-    size_t k, from, count;
-    if (!(in >> k >> from >> count) || k == 0 || from + count > queries_.n)
-      throw std::runtime_error("K FROM COUNT expected, within the queries");
+    size_t k, count;
+    if (!(in >> k >> count) || k == 0 || count > queries_.n)
+      throw std::runtime_error("K COUNT expected, within the queries");
     if (!index_) throw std::runtime_error("nothing to search");
     std::vector<int64_t> ids(count * k, -1);
     auto start = std::chrono::steady_clock::now();
-    for (size_t i = 0; i < count; i++) index_->search(queries_.row(from + i), k, &ids[i * k]);
+    for (size_t i = 0; i < count; i++) index_->search(queries_.row(i), k, &ids[i * k]);
     std::chrono::nanoseconds took = std::chrono::steady_clock::now() - start;
     std::ostringstream answer;
     answer << "ok " << took.count();

@@ -41,9 +41,9 @@ func (b *bench) watch(ctx context.Context) (all []*watcher, stop func()) {
 	for _, x := range []*country{b.mali, b.gmb} {
 		probe := map[string]any{"purpose": "test", "reason": "benchmark", "limit": 50}
 		if x == b.mali {
-			probe["names"] = []map[string]any{{"full": plantedName + " Specimen"}}
+			probe["names"] = []map[string]any{{"full": watchedName}}
 		} else {
-			probe["documents"] = []map[string]any{{"type": "passport", "number": plantedDocument, "issuer": "SEN"}}
+			probe["documents"] = []map[string]any{{"type": "passport", "number": watchedDocument, "issuer": "SEN"}}
 		}
 		for i := range x.c.Len() {
 			w := &watcher{first: map[string]time.Time{}, gone: map[string]time.Time{}}
@@ -126,7 +126,7 @@ func (b *bench) connected(ctx context.Context) error {
 	added, taken := make([]time.Duration, warm+b.Samples), make([]time.Duration, warm+b.Samples)
 	errs := eval.RunEach(len(added), func(n int) (err error) {
 		if err = eval.Sleep(ctx, time.Duration(n)*b.Every); err == nil {
-			added[n], taken[n], err = b.sample(ctx, all, b.sen)
+			added[n], taken[n], err = b.sample(ctx, all)
 		}
 		return err
 	})
@@ -139,10 +139,10 @@ const warm = 3
 
 // add writes an entry of a made-up person. All have the one document that the watchers
 // look for, so each says that it is none of the others.
-func (b *bench) add(ctx context.Context, origin *country) (id string, begin time.Time, err error) {
+func (b *bench) add(ctx context.Context) (id string, begin time.Time, err error) {
 	b.adding.Lock()
 	defer b.adding.Unlock()
-	e := b.entry(shared, plantedName+" Specimen", nil)
+	e := b.entry(shared, watchedName, nil)
 	var others []map[string]any
 	for _, id := range b.added {
 		others = append(others, map[string]any{"entry": id, "reason": "made up for the benchmark"})
@@ -152,7 +152,7 @@ func (b *bench) add(ctx context.Context, origin *country) (id string, begin time
 	}
 	var w struct{ ID string }
 	begin = time.Now()
-	if err := origin.ask(ctx, 0, http.MethodPost, "/v1/entries", e, &w); err != nil {
+	if err := b.sen.ask(ctx, 0, http.MethodPost, "/v1/entries", e, &w); err != nil {
 		return "", begin, err
 	}
 	b.added = append(b.added, w.ID)
@@ -167,8 +167,8 @@ func (b *bench) withdrawn(id string) {
 }
 
 // sample adds one entry and withdraws it.
-func (b *bench) sample(ctx context.Context, all []*watcher, origin *country) (in, out time.Duration, err error) {
-	id, begin, err := b.add(ctx, origin)
+func (b *bench) sample(ctx context.Context, all []*watcher) (in, out time.Duration, err error) {
+	id, begin, err := b.add(ctx)
 	if err != nil {
 		return 0, 0, err
 	}
@@ -177,7 +177,7 @@ func (b *bench) sample(ctx context.Context, all []*watcher, origin *country) (in
 	}
 	time.Sleep(stay - min(stay, time.Since(begin)))
 	begin = time.Now()
-	if err := origin.ask(ctx, 0, http.MethodPost, "/v1/entries/"+id+"/withdraw", map[string]any{"reason": "found"}, nil); err != nil {
+	if err := b.sen.ask(ctx, 0, http.MethodPost, "/v1/entries/"+id+"/withdraw", map[string]any{"reason": "found"}, nil); err != nil {
 		return 0, 0, err
 	}
 	b.withdrawn(id)
@@ -187,15 +187,15 @@ func (b *bench) sample(ctx context.Context, all []*watcher, origin *country) (in
 
 // wait gives how long it took until every node had a change.
 func wait(ctx context.Context, all []*watcher, id string, gone bool, begin time.Time) (time.Duration, error) {
-	for time.Since(begin) < settle {
-		at, ok, err := last(all, id, gone)
-		if ok || err != nil {
-			return at.Sub(begin), err
-		}
-		if err := ctx.Err(); err != nil {
-			return 0, err
-		}
-		time.Sleep(look)
+	ctx, cancel := context.WithTimeout(ctx, settle)
+	defer cancel()
+	var at time.Time
+	err := eval.Poll(ctx, look, func() (ok bool, err error) {
+		at, ok, err = last(all, id, gone)
+		return ok, err
+	})
+	if err != nil {
+		return 0, fmt.Errorf("not on every node (withdrawn: %v): %w", gone, err)
 	}
-	return 0, fmt.Errorf("not on every node within %v (withdrawn: %v)", settle, gone)
+	return at.Sub(begin), nil
 }

@@ -7,7 +7,6 @@ import (
 	"fmt"
 	"net/http"
 	"os"
-	"path/filepath"
 	"regexp"
 	"time"
 
@@ -15,8 +14,6 @@ import (
 
 	"vigie/benchmarks"
 	"vigie/cluster/clustertest"
-	"vigie/cluster/registry"
-	"vigie/cluster/store/seal"
 	"vigie/watchlist"
 )
 
@@ -117,30 +114,6 @@ func (x *country) serves() ([]string, error) {
 		out = append(out, string(m[1]))
 	}
 	return out, nil
-}
-
-// border reads the keys that the country shows at its border from a copy of a node's
-// registry: a tap needs them.
-func (x *country) border() (b watchlist.Border, err error) {
-	data := filepath.Join(x.c.Dir(0), "data")
-	key, err := seal.Load(filepath.Join(data, "keys", "node.key"))
-	if err != nil {
-		return b, err
-	}
-	file, err := os.ReadFile(filepath.Join(data, "registry.db"))
-	if err != nil {
-		return b, fmt.Errorf("copy a registry: %w", err)
-	}
-	path := filepath.Join(x.c.Dir(0), "registry-copy.db")
-	if err := os.WriteFile(path, file, 0o600); err != nil {
-		return b, fmt.Errorf("copy a registry: %w", err)
-	}
-	reg, err := registry.Open(path, key)
-	if err != nil {
-		return b, err
-	}
-	b, err = registry.Border.Get(reg)
-	return b, errors.Join(err, reg.Close())
 }
 
 // ask sends a request that has to succeed, again while there is no leader.

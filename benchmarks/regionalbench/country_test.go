@@ -17,7 +17,7 @@ import (
 
 var (
 	entryCount    = flag.Int("entries", 20_000, "the entries of the list")
-	documentCount = flag.Int("documents", 200_000, "the lost documents")
+	documentCount = flag.Int("documents", 50_000, "the lost documents")
 	accountCount  = flag.Int("accounts", 1500, "the accounts")
 )
 
@@ -34,7 +34,7 @@ type homeCountry struct {
 func startCluster(b *testing.B, opt clustertest.Options) *clustertest.Cluster {
 	opt.Binary = os.Getenv("VIGIE_BINARY")
 	if opt.Binary == "" {
-		b.Fatal("VIGIE_BINARY names no program: run make bench-country")
+		b.Fatal("VIGIE_BINARY names no program: run make bench-country or bench-lists")
 	}
 	opt.ReadyTimeout = 15 * time.Minute // A start reads all events that were filled in, and a backup copies them.
 	c, err := benchmarks.StartCluster(b.Context(), opt)

@@ -1,6 +1,6 @@
 // Package regionalbench measures what partner countries are promised: how soon a
-// withdrawal and an addition of one are on every node of the others, what happens after
-// 30 days without a link, and that nothing crosses a border that the policy withholds.
+// withdrawal and an addition of one are on every node of the others, and what happens after
+// 30 days without a link.
 //
 // Three countries are clusters of real processes with authorities of their own. Each lives in a
 // network namespace, which needs root, and the links between them are virtual cables with a rate. All

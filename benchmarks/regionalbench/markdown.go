@@ -1,9 +1,7 @@
 package regionalbench
 
 import (
-	"cmp"
 	"fmt"
-	"strings"
 
 	"vigie/matcher/eval"
 )
@@ -20,13 +18,5 @@ func (r *Report) Markdown() string {
 		"then it came back at %d kbit/s. The withdrawn entries were off every node after %.1f s, everything was there after %.0f s, "+
 		"%.1f MB had passed. The %d cuts took %v each.\n",
 		s.Changes, s.Withdrawn, s.Entries, s.Kbit, s.Revoked, s.Converged, float64(s.Bytes)/1e6, s.Cuts, outage)
-	b.WriteString("\nSearch for withheld values:\n\n")
-	b.Head("partner | bytes on the link | inside TLS | boxes opened | never whole | withheld values | found",
-		"a granted value found")
-	for _, x := range r.Searches {
-		found := strings.Join(x.Found, ", ")
-		found = cmp.Or(found, "none")
-		b.Row(x.Partner, x.Link, x.Plain, x.Boxes, x.Cut, x.Withheld, found, x.Granted)
-	}
 	return b.String()
 }

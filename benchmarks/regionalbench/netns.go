@@ -4,9 +4,12 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"os"
 	"os/exec"
 	"runtime"
 	"strconv"
+
+	"golang.org/x/sys/unix"
 
 	"vigie/matcher/eval"
 )
@@ -65,6 +68,19 @@ func (g *namespaces) place(n int) (place, error) {
 	}
 	return place{on: on, host: address(n)}, errors.Join(
 		run("ip", "-n", x.name, "link", "set", "lo", "up"), run("ip", "-n", x.name, "address", "add", address(n)+"/32", "dev", "lo"))
+}
+
+// enter moves the calling thread into a network namespace.
+func enter(name string) error {
+	f, err := os.Open("/run/netns/" + name)
+	if err != nil {
+		return fmt.Errorf("enter a network namespace: %w", err)
+	}
+	defer f.Close()
+	if err := unix.Setns(int(f.Fd()), unix.CLONE_NEWNET); err != nil {
+		return fmt.Errorf("enter a network namespace: %w", err)
+	}
+	return nil
 }
 
 // cable is a pair of virtual network cards; ends says where each is.

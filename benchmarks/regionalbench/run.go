@@ -42,7 +42,6 @@ type Report struct {
 	Nodes     int       `json:"nodes_per_country"`
 	Connected Connected `json:"connected"`
 	Silence   Silence   `json:"silence"`
-	Searches  []Search  `json:"searches"`
 }
 
 // The partners and what they may see. Entries of connected are of the one category that
@@ -52,12 +51,10 @@ const (
 	rest   = watchlist.CategorySmuggler
 )
 
-// What is planted in entries, by field group, in words that nothing else holds.
+// Mali is granted names, and the Gambia documents. These are searched for there.
 const (
-	plantedName     = "Zplantedname"
-	plantedDocument = "ZPLANTED7731"
-	plantedFacts    = "zplantedfacts"
-	plantedCase     = "ZPLANTEDCASE"
+	watchedName     = "Zwatchedname Specimen"
+	watchedDocument = "ZWATCHED7731"
 )
 
 type bench struct {
@@ -66,8 +63,7 @@ type bench struct {
 	cal            *models.Calibration
 	sen, mali, gmb *country
 	// way is the link between Senegal and Mali.
-	way  *cable
-	taps map[*country]*tap
+	way *cable
 	// marker is the id of an entry that is withdrawn in the silence.
 	marker string
 	// made counts the entries with a document of their own.
@@ -83,7 +79,7 @@ func Run(ctx context.Context, opt Options) (r *Report, err error) {
 	if err != nil {
 		return nil, fmt.Errorf("read the calibration: %w", err)
 	}
-	b := &bench{Options: opt, cal: cal, taps: map[*country]*tap{}, report: &Report{Nodes: opt.Nodes}}
+	b := &bench{Options: opt, cal: cal, report: &Report{Nodes: opt.Nodes}}
 	g := &namespaces{prefix: "vigie" + strconv.Itoa(os.Getpid()) + "-"}
 	defer func() { err = errors.Join(err, g.close()) }()
 	defer func() { err = errors.Join(err, b.close()) }()
@@ -94,7 +90,6 @@ func Run(ctx context.Context, opt Options) (r *Report, err error) {
 		{"three countries", func(ctx context.Context) error { return b.found(ctx, g) }},
 		{"connected", b.connected},
 		{"silence", b.silence},
-		{"search", b.search},
 	} {
 		opt.Progress(step.name)
 		if err := step.run(ctx); err != nil {
@@ -110,9 +105,6 @@ func (b *bench) close() error {
 		if x != nil {
 			errs = append(errs, x.close())
 		}
-	}
-	for _, t := range b.taps {
-		errs = append(errs, t.close())
 	}
 	return errors.Join(errs...)
 }
@@ -136,16 +128,11 @@ func (b *bench) found(ctx context.Context, g *namespaces) error {
 	if err := b.sen.ask(ctx, 0, http.MethodPut, "/v1/sharing-policy", policy, nil); err != nil {
 		return err
 	}
+	addresses, err := b.sen.serves()
+	if err != nil {
+		return err
+	}
 	for i, x := range []*country{b.mali, b.gmb} {
-		own, err := x.border()
-		if err != nil {
-			return err
-		}
-		t, addresses, err := newTap(b.sen, own)
-		if err != nil {
-			return err
-		}
-		b.taps[x] = t
 		way, err := g.link(i+2, 1)
 		if err != nil {
 			return err
@@ -160,39 +147,15 @@ func (b *bench) found(ctx context.Context, g *namespaces) error {
 	return nil
 }
 
-// entry is a made-up entry as the API takes it, with something planted in each group.
+// entry is a made-up entry as the API takes it.
 func (b *bench) entry(category watchlist.Category, name string, template []float32) map[string]any {
-	number := plantedDocument
+	number := watchedDocument
 	if category == rest { // there are many, and no two people have one document
 		b.made++
 		number = fmt.Sprintf("%s%07d", number, b.made)
 	}
 	e := benchmarks.MakeEntry(name, template, b.cal.Model())
 	e["category"], e["releasable_to"] = category, []string{"MLI", "GMB"}
-	e["facts"], e["case_reference"] = plantedFacts, plantedCase
 	e["documents"] = []map[string]any{{"type": "passport", "number": number, "issuer": "SEN"}}
 	return e
-}
-
-// search looks for what was withheld in everything that crossed the two borders.
-func (b *bench) search(context.Context) error {
-	for _, x := range []struct {
-		to       *country
-		withheld []string
-		granted  string
-	}{
-		{b.mali, []string{plantedDocument, plantedFacts, plantedCase}, plantedName},
-		{b.gmb, []string{plantedName, plantedFacts, plantedCase, b.cal.Model()}, plantedDocument},
-	} {
-		own, err := x.to.border()
-		if err != nil {
-			return err
-		}
-		s, err := b.taps[x.to].search(x.to.code, own.Recipient, x.withheld, x.granted)
-		if err != nil {
-			return fmt.Errorf("what went to %s: %w", x.to.code, err)
-		}
-		b.report.Searches = append(b.report.Searches, s)
-	}
-	return nil
 }

@@ -3,6 +3,7 @@ package search
 import (
 	"context"
 	"fmt"
+	"runtime"
 	"time"
 
 	"vigie/index/face"
@@ -10,9 +11,6 @@ import (
 	"vigie/models"
 	"vigie/watchlist"
 )
-
-// kinds are the kinds of queries.
-var kinds = [2]string{"hit", "miss"}
 
 // The names of the contenders.
 const (
@@ -26,14 +24,14 @@ const (
 // nearestCount is how many faces a contender looks for if the matcher does not say.
 const nearestCount = 10
 
-// compare runs one contest on one core for each kind of query. The gallery answers all that the matcher asks for a face, with each
+// compare runs one contest on one core. The gallery answers all that the matcher asks for a face, with each
 // kernel that this processor runs. The peer makes one scan.
 func (b *bench) compare(ctx context.Context, name string, cal *models.Calibration, t *truth) error {
 	d := t.d
 	var galleries []*face.Gallery
 	for _, set := range kernel.Available() {
 		before := resident()
-		g, err := d.build(set, 1)
+		g, err := d.build(set)
 		if err != nil {
 			return err
 		}
@@ -46,35 +44,58 @@ func (b *bench) compare(ctx context.Context, name string, cal *models.Calibratio
 	if err != nil {
 		return err
 	}
+	sides := []side{{oursName, b.askGallery(galleries[0], t, asked)}}
+	for i, set := range kernel.Available()[1:] {
+		sides = append(sides, side{oursName + " " + set.Name(), b.askGallery(galleries[i+1], t, asked)})
+	}
+	sides = append(sides, side{unboundedName, b.askGallery(galleries[0], t, d.listUnbounded())})
 	if b.peers != nil {
 		if err := b.peers.load(d); err != nil {
 			return err
 		}
+		sides = append(sides, side{b.peers.name, b.peers.ask(t)})
 	}
-	for _, kind := range kinds {
-		sides := []side{{oursName, b.askGallery(galleries[0], t, kind, asked[kind])}}
-		for i, set := range kernel.Available()[1:] {
-			sides = append(sides, side{oursName + " " + set.Name(), b.askGallery(galleries[i+1], t, kind, asked[kind])})
-		}
-		sides = append(sides, side{unboundedName, b.askGallery(galleries[0], t, kind, d.listUnbounded(kind))})
-		if b.peers != nil {
-			sides = append(sides, side{b.peers.name, b.peers.ask(t, kind)})
-		}
-		millis, err := contest(ctx, b.Passes, len(asked[kind]), sides)
-		if err != nil {
-			return err
-		}
-		for i, s := range sides {
-			b.report.Rows = append(b.report.Rows, Row{name, kind, s.name, millis[i]})
-			b.Progress(fmt.Sprintf("        %-32s %-4s %-24s %8.2f ms", name, kind, s.name, millis[i]))
-		}
+	millis, err := contest(ctx, b.Passes, len(asked), sides)
+	for i, ms := range millis {
+		b.report.Rows = append(b.report.Rows, Row{name, sides[i].name, ms})
+		b.Progress(fmt.Sprintf("        %-32s %-24s %8.2f ms", name, sides[i].name, ms))
 	}
-	return nil
+	return err
 }
 
-// listUnbounded returns one search for each probe of a kind, with no least score.
-func (d *data) listUnbounded(kind string) (searches [][]watchlist.FaceQuery) {
-	for _, template := range d.queries[kind].templates {
+// build makes a gallery of the entries on a kernel. It searches on one thread, as the product does on a machine with one core.
+func (d *data) build(set *kernel.Set) (*face.Gallery, error) {
+	before := runtime.GOMAXPROCS(1) // New looks at it
+	g := face.New(d.space, face.Options{Kernel: set})
+	runtime.GOMAXPROCS(before)
+	if err := g.Rebuild(d.entries(), 1); err != nil {
+		return nil, fmt.Errorf("build a gallery: %w", err)
+	}
+	settle(g)
+	if g.Size() != d.n || g.Skipped() != 0 {
+		return nil, fmt.Errorf("build a gallery: %d templates were given, %d are held, %d skipped", d.n, g.Size(), g.Skipped())
+	}
+	return g, nil
+}
+
+// settle waits until the background has merged what it wants to.
+func settle(g *face.Gallery) {
+	still := 0
+	for last := g.Stats(); still < 6; {
+		time.Sleep(25 * time.Millisecond)
+		now := g.Stats()
+		if !g.Merging() && now.Merges == last.Merges && now.Segments == last.Segments {
+			still++
+		} else {
+			still = 0
+		}
+		last = now
+	}
+}
+
+// listUnbounded returns one search for each probe, with no least score.
+func (d *data) listUnbounded() (searches [][]watchlist.FaceQuery) {
+	for _, template := range d.queries.templates {
 		searches = append(searches, []watchlist.FaceQuery{{Template: template, Model: d.space.Model(), K: nearestCount, MinScore: -1e30}})
 	}
 	return searches
@@ -82,7 +103,7 @@ func (d *data) listUnbounded(kind string) (searches [][]watchlist.FaceQuery) {
 
 // askGallery returns a pass that makes each probe's searches through the gallery's public Search. Every answer is compared with the
 // brute force.
-func (b *bench) askGallery(g *face.Gallery, t *truth, kind string, searches [][]watchlist.FaceQuery) pass {
+func (b *bench) askGallery(g *face.Gallery, t *truth, searches [][]watchlist.FaceQuery) pass {
 	return func(ctx context.Context, queries int) (time.Duration, error) {
 		var got []answer
 		start := time.Now()
@@ -96,7 +117,7 @@ func (b *bench) askGallery(g *face.Gallery, t *truth, kind string, searches [][]
 			}
 		}
 		took := time.Since(start)
-		wrong, err := t.differences(kind, got)
+		wrong, err := t.differences(got)
 		b.report.Answers += len(got)
 		b.report.Differences += wrong
 		return took, err

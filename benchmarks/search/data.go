@@ -1,6 +1,7 @@
 package search
 
 import (
+	"errors"
 	"fmt"
 	"iter"
 	"math"
@@ -50,10 +51,8 @@ func (s paddedSpace) Project(t []float32) ([]float32, error) {
 func (d *data) padTemplates(length int) {
 	d.space = paddedSpace{rawSpace{d.space.Model()}, d.dim}
 	d.padding = make([]float32, length-d.dim)
-	for _, q := range d.queries {
-		for i, template := range q.templates {
-			q.templates[i] = slices.Concat(template, d.padding)
-		}
+	for i, template := range d.queries.templates {
+		d.queries.templates[i] = slices.Concat(template, d.padding)
 	}
 }
 
@@ -69,19 +68,17 @@ type data struct {
 	// memory in the raw space.
 	templates, rows []float32
 	hold            [2]*mem.Region // keeps the two mapped while data is reachable
-	queries         map[string]queries
+	queries         queries
 	// padding follows every template that is given to a gallery.
 	padding []float32
 }
 
-// queries are probes of one kind: "hit", another photo of somebody enrolled, or
-// "miss", a photo of nobody enrolled.
+// queries are photos of persons who are not enrolled, as most travellers are.
 type queries struct {
 	templates, rows [][]float32
 }
 
-// draw makes a gallery of n templates, two of each person of the crowd, with as
-// many hit and miss queries.
+// draw makes a gallery of n templates, two of each person of the crowd, and so many queries.
 func draw(space face.Space, label string, p *eval.Population, seed uint64, n, ask int) (*data, error) {
 	if _, raw := space.(rawSpace); !raw {
 		space = apart{space}
@@ -97,31 +94,22 @@ func draw(space face.Space, label string, p *eval.Population, seed uint64, n, as
 		return nil, fmt.Errorf("draw a gallery of %d: %w", n, err)
 	}
 	people := n / photosPerPerson
-	asked, strangers := make([]int, ask), make([]int, ask)
-	for i := range asked {
-		asked[i] = int(float64(people) * (float64(i) + 0.5) / float64(ask))
+	strangers := make([]int, ask)
+	for i := range strangers {
 		strangers[i] = (people/4096+2)*4096 + i
 	}
-	err := d.ask(crowd.Another(asked, 0), crowd.Another(strangers, 0))
-	if err != nil {
-		return nil, err
-	}
-	return d, d.projectAll()
+	return d, errors.Join(d.ask(crowd.Another(strangers, 0)), d.projectAll())
 }
 
 // ask sets the queries and projects them.
-func (d *data) ask(hit, miss [][]float32) error {
-	d.queries = map[string]queries{}
-	for kind, templates := range map[string][][]float32{"hit": hit, "miss": miss} {
-		q := queries{templates: templates}
-		for _, t := range templates {
-			z, err := d.space.Project(t)
-			if err != nil {
-				return fmt.Errorf("project a query: %w", err)
-			}
-			q.rows = append(q.rows, z)
+func (d *data) ask(templates [][]float32) error {
+	d.queries = queries{templates: templates}
+	for _, t := range templates {
+		z, err := d.space.Project(t)
+		if err != nil {
+			return fmt.Errorf("project a query: %w", err)
 		}
-		d.queries[kind] = q
+		d.queries.rows = append(d.queries.rows, z)
 	}
 	return nil
 }
@@ -147,10 +135,10 @@ func (d *data) projectAll() error {
 func (d *data) template(i int) []float32 { return d.templates[i*d.dim : (i+1)*d.dim] }
 func (d *data) row(i int) []float32      { return d.rows[i*d.dim : (i+1)*d.dim] }
 
-// entries gives each person as an entry with their photos, from row first on.
-func (d *data) entries(first int) iter.Seq2[*watchlist.Entry, error] {
+// entries gives each person as an entry with their photos.
+func (d *data) entries() iter.Seq2[*watchlist.Entry, error] {
 	return func(yield func(*watchlist.Entry, error) bool) {
-		for i := first; i < d.n; {
+		for i := 0; i < d.n; {
 			e := &watchlist.Entry{ID: entryID(int(d.owner[i])), Status: watchlist.StatusActive}
 			for who := d.owner[i]; i < d.n && d.owner[i] == who; i++ {
 				e.Faces = append(e.Faces, watchlist.Face{

@@ -2,17 +2,15 @@ package search
 
 import (
 	"fmt"
-	"slices"
 
 	"vigie/matcher/eval"
 )
 
-// Markdown gives the section of the area's page in docs/benchmarks. Its table has the non-mated queries, which most travellers make.
+// Markdown gives the section of the area's page in docs/benchmarks.
 func (r *Report) Markdown() string {
 	var b eval.Page
 	b.WriteString("Median milliseconds per non-mated face on one core:\n\n")
-	misses := slices.DeleteFunc(slices.Clone(r.Rows), func(row Row) bool { return row.Kind != "miss" })
-	for i, line := range eval.GroupBy(misses, func(row Row) string { return row.Name }) {
+	for i, line := range eval.GroupBy(r.Rows, func(row Row) string { return row.Name }) {
 		headings, cells := []string{"templates"}, []any{line[0].Name}
 		for _, row := range line {
 			headings, cells = append(headings, row.Contender), append(cells, fmt.Sprintf("%.2f", row.Millis))
@@ -23,10 +21,6 @@ func (r *Report) Markdown() string {
 		b.Row(cells...)
 	}
 	fmt.Fprintf(&b, "\n- Of %d answers, %d differ from the float64 brute force.\n", r.Answers, r.Differences)
-	if l := r.Load; len(l.Ratios) > 0 {
-		fmt.Fprintf(&b, "- While the large dlib gallery takes %.0f inserts a second, the p99 of queries is %.2f times that without.\n",
-			l.PerSecond, median(l.Ratios))
-	}
 	for _, m := range r.Memory {
 		fmt.Fprintf(&b, "- A %s template takes %d bytes of memory, of which %d are codes.\n", m.Space, m.Resident, m.Hot)
 	}

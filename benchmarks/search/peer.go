@@ -24,17 +24,11 @@ type peers struct {
 	out  *bufio.Reader
 	dir  string
 	name string // of the contender, known once data is loaded
-	data *data
 }
 
-// startPeers starts the program. The
-// vectors go through files in memory, where the system has such a folder.
+// startPeers starts the program. The vectors go through files in memory.
 func startPeers(program string) (*peers, error) {
-	shm := "/dev/shm"
-	if st, err := os.Stat(shm); err != nil || !st.IsDir() {
-		shm = ""
-	}
-	dir, err := os.MkdirTemp(shm, "vigie-peers-")
+	dir, err := os.MkdirTemp("/dev/shm", "vigie-peers-")
 	if err != nil {
 		return nil, fmt.Errorf("make the shared folder: %w", err)
 	}
@@ -86,7 +80,7 @@ func (p *peers) do(format string, args ...any) ([]string, error) {
 	return words[1:], nil
 }
 
-// load shares a gallery's rows and queries: hits first, then misses.
+// load shares a gallery's rows and queries.
 func (p *peers) load(d *data) error {
 	library, err := p.share("data", d.rows, d.dim)
 	if err != nil {
@@ -96,17 +90,8 @@ func (p *peers) load(d *data) error {
 	if slices.Contains(library, "faiss") {
 		p.name = faissName
 	}
-	var all []float32
-	for _, kind := range kinds {
-		for _, q := range d.queries[kind].rows {
-			all = append(all, q...)
-		}
-	}
-	if _, err := p.share("queries", all, d.dim); err != nil {
-		return err
-	}
-	p.data = d
-	return nil
+	_, err = p.share("queries", slices.Concat(d.queries.rows...), d.dim)
+	return err
 }
 
 // share hands vectors over in the machine's byte order. The file is unlinked as
@@ -121,14 +106,10 @@ func (p *peers) share(command string, v []float32, dim int) ([]string, error) {
 	return p.do("%s %s %d %d", command, file, len(v)/dim, dim)
 }
 
-// search runs the first queries of a kind and gives the time of the peer's own loop and
+// search runs the first queries and gives the time of the peer's own loop and
 // the rows that it found for each.
-func (p *peers) search(k int, kind string, count int) (time.Duration, [][]int64, error) {
-	offset := 0
-	if kind == kinds[1] {
-		offset = len(p.data.queries[kinds[0]].rows)
-	}
-	words, err := p.do("search %d %d %d", k, offset, count)
+func (p *peers) search(k, count int) (time.Duration, [][]int64, error) {
+	words, err := p.do("search %d %d", k, count)
 	if err != nil {
 		return 0, nil, err
 	}
@@ -145,11 +126,11 @@ func (p *peers) search(k int, kind string, count int) (time.Duration, [][]int64,
 }
 
 // ask returns the peer's pass. It fails if the peer misses the nearest row, since its time would then mean nothing.
-func (p *peers) ask(t *truth, kind string) pass {
+func (p *peers) ask(t *truth) pass {
 	return func(_ context.Context, queries int) (time.Duration, error) {
-		took, found, err := p.search(nearestCount, kind, queries)
+		took, found, err := p.search(nearestCount, queries)
 		for i, rows := range found {
-			if !slices.Contains(rows, int64(t.best[kind][i][0].row)) {
+			if !slices.Contains(rows, int64(t.best[i][0].row)) {
 				return 0, fmt.Errorf("query %d misses the nearest row", i)
 			}
 		}

@@ -35,23 +35,22 @@ func fakePeers(t *testing.T, script string) *peers {
 func TestPeersShareVectorsAndAnswer(t *testing.T) {
 	p := fakePeers(t, `case $what in
 data) set -- $rest; [ $(stat -c %s $1) = 256000 ] && echo ok || echo error size;;
-queries) set -- $rest; [ $(stat -c %s $1) = 3072 ] && echo ok || echo error size;;
-search) set -- $rest; echo ok 1500 $2 7 -1 $2 8 9;;
+queries) set -- $rest; [ $(stat -c %s $1) = 1536 ] && echo ok || echo error size;;
+search) set -- $rest; echo ok 1500 $2 7 -1 $1 8 9;;
 *) echo error no such thing;;
 esac`)
 	d := tiny(t, 500, 3)
 	if err := p.load(d); err != nil {
 		t.Fatal(err)
 	}
-	took, rows, err := p.search(3, "miss", 2)
+	took, rows, err := p.search(3, 2)
 	if err != nil {
 		t.Fatal(err)
 	}
-	// Misses come after the three hits.
-	if diff := cmp.Diff([][]int64{{3, 7, -1}, {3, 8, 9}}, rows); diff != "" || took != 1500*time.Nanosecond {
+	if diff := cmp.Diff([][]int64{{2, 7, -1}, {3, 8, 9}}, rows); diff != "" || took != 1500*time.Nanosecond {
 		t.Errorf("took %v\n%s", took, diff)
 	}
-	if _, _, err := p.search(10, "miss", 2); err == nil {
+	if _, _, err := p.search(10, 2); err == nil {
 		t.Error("too few rows in the answer must be an error")
 	}
 	if _, err := p.do("dance"); err == nil || !strings.Contains(err.Error(), "no such thing") {

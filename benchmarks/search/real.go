@@ -1,7 +1,7 @@
 package search
 
 import (
-	"fmt"
+	"errors"
 
 	"vigie/index/face"
 	"vigie/matcher/eval"
@@ -28,20 +28,17 @@ func convertTemplates(groups []calibrate.Group, convert func([]float32) ([]float
 	return converted, nil
 }
 
-// realData makes a gallery of labelled templates and asks it with probes, as a
+// realData makes a gallery of labelled templates without every tenth person. It is asked with their probes, as a
 // search makes them of a photo.
 func realData(space face.Space, label string, groups []calibrate.Group) (*data, error) {
 	d := &data{space: space, label: label}
-	var hit, miss [][]float32
+	var strangers [][]float32
 	person := 0
 	for _, g := range groups {
 		for i, list := range eval.GroupBy(g.Samples, func(s calibrate.Sample) string { return s.Person }) {
 			if i%10 == 0 {
-				miss = append(miss, eval.ChooseProbe(list[0].Template, list[0].Probe))
+				strangers = append(strangers, eval.ChooseProbe(list[0].Template, list[0].Probe))
 				continue
-			}
-			if len(list) > 1 {
-				hit, list = append(hit, eval.ChooseProbe(list[0].Template, list[0].Probe)), list[1:]
 			}
 			for _, s := range list {
 				d.owner = append(d.owner, int32(person))
@@ -52,12 +49,5 @@ func realData(space face.Space, label string, groups []calibrate.Group) (*data, 
 		}
 	}
 	d.n = len(d.owner)
-	queries := min(len(hit), len(miss))
-	if queries == 0 {
-		return nil, fmt.Errorf("the real templates give %d hit and %d miss queries", len(hit), len(miss))
-	}
-	if err := d.ask(hit[:queries], miss[:queries]); err != nil {
-		return nil, err
-	}
-	return d, d.projectAll()
+	return d, errors.Join(d.ask(strangers), d.projectAll())
 }

@@ -82,12 +82,9 @@ func (b *bench) searchDrawn(n int) func(context.Context) error {
 
 // scaleToUnitNorm gives drawn rows and queries the length that projected templates have.
 func scaleToUnitNorm(d *data) {
-	var all [][]float32
+	all := slices.Concat(d.queries.templates, d.queries.rows)
 	for i := range d.n {
 		all = append(all, d.row(i))
-	}
-	for _, q := range d.queries {
-		all = slices.Concat(all, q.templates, q.rows)
 	}
 	for _, x := range all {
 		v := blas32.Vector{N: len(x), Inc: 1, Data: x}

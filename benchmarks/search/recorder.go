@@ -13,9 +13,12 @@ import (
 	"vigie/watchlist"
 )
 
+// targetFPIR is the product's share of non-mated searches that may return somebody.
+const targetFPIR = 0.01
+
 // recordSearches sends each probe through the product's matcher, and returns the searches that it made of the gallery,
-// by kind and probe.
-func recordSearches(ctx context.Context, g *face.Gallery, cal *models.Calibration, d *data) (map[string][][]watchlist.FaceQuery, error) {
+// by probe.
+func recordSearches(ctx context.Context, g *face.Gallery, cal *models.Calibration, d *data) (asked [][]watchlist.FaceQuery, _ error) {
 	r := &recorder{Gallery: g}
 	m, err := matcher.New(matcher.Config{
 		Gallery: r, Oldest: g.Oldest, Calibration: cal, Strangers: cal,
@@ -28,15 +31,12 @@ func recordSearches(ctx context.Context, g *face.Gallery, cal *models.Calibratio
 	}
 	photo := watchlist.Photo{Bytes: []byte("encoded already"), Source: watchlist.SourceLive}
 	probe := watchlist.Probe{Photos: []watchlist.Photo{photo}, Purpose: watchlist.PurposeBorderCheck, Reason: "benchmark"}
-	asked := map[string][][]watchlist.FaceQuery{}
-	for kind, q := range d.queries {
-		for _, template := range q.templates {
-			r.template, r.searches = template, nil
-			if _, err := m.Match(ctx, probe); err != nil {
-				return nil, fmt.Errorf("ask the matcher: %w", err)
-			}
-			asked[kind] = append(asked[kind], r.searches)
+	for _, template := range d.queries.templates {
+		r.template, r.searches = template, nil
+		if _, err := m.Match(ctx, probe); err != nil {
+			return nil, fmt.Errorf("ask the matcher: %w", err)
 		}
+		asked = append(asked, r.searches)
 	}
 	return asked, nil
 }

@@ -8,11 +8,10 @@ import (
 	"time"
 )
 
-// Row is what one contender needed for one kind of query.
+// Row is what one contender needed in one comparison.
 type Row struct {
 	// Name is the comparison that the row belongs to.
 	Name      string `json:"name"`
-	Kind      string `json:"kind"`
 	Contender string `json:"contender"`
 	// Millis is the mean time of a query, in the median pass.
 	Millis float64 `json:"ms"`

@@ -26,9 +26,6 @@ type Options struct {
 	Medium, Large int
 	// Only runs just the steps whose name contains it; "" runs all.
 	Only string
-	// LoadSeconds is how long each slice of the run with inserts takes; there
-	// are 16 with and 16 without.
-	LoadSeconds float64
 	// Progress is told each step in one line.
 	Progress func(string)
 }
@@ -39,7 +36,6 @@ type Report struct {
 	// Answers counts those of all galleries and passes, and Differences those of them that are not the brute force's, bit for bit.
 	Answers     int      `json:"answers"`
 	Differences int      `json:"differences"`
-	Load        LoadRun  `json:"load"`
 	Memory      []Memory `json:"memory"`
 	// Notes say what was left out, and why.
 	Notes []string `json:"notes"`
@@ -54,6 +50,18 @@ type bench struct {
 	// fitted is drawn from for dlib's space. composite is nil without templates of the recommended models.
 	fitted    *eval.Population
 	composite *composite
+}
+
+// searchDlib returns the step that compares on n drawn templates of dlib alone.
+func (b *bench) searchDlib(n int) func(context.Context) error {
+	return func(ctx context.Context) error {
+		d, err := draw(b.cal, "dlib", b.fitted, 13, n, b.Queries)
+		if err != nil {
+			return err
+		}
+		defer runtime.KeepAlive(d)
+		return b.compare(ctx, "dlib "+count(n), b.cal, bruteForce(d))
+	}
 }
 
 // Run measures everything. It needs about 8 kB of memory per template of the large gallery.

@@ -82,19 +82,17 @@ func TestBruteForceIsTheNaiveScan(t *testing.T) {
 	for i := range 40 { // ties: copies of one photo under other people
 		copy(d.row(100+3*i), d.row(7))
 	}
-	d.queries["hit"].rows[0] = slices.Clone(d.row(7))
+	d.queries.rows[0] = slices.Clone(d.row(7))
 	tr := bruteForce(d)
-	for _, kind := range kinds {
-		for i, q := range d.queries[kind].rows {
-			for _, low := range []float64{-1, 0.5, 0.875} {
-				want, wantMore := naive(d, q, 10, low)
-				got, more, err := tr.want(kind, i, 10, low)
-				if err != nil {
-					t.Fatal(err)
-				}
-				if diff := cmp.Diff(want, got, cmp.Comparer(func(a, b []watchlist.FaceMatch) bool { return slices.Equal(a, b) })); diff != "" || more != wantMore {
-					t.Errorf("%s %d low %g: more %v, want %v\n%s", kind, i, low, more, wantMore, diff)
-				}
+	for i, q := range d.queries.rows {
+		for _, low := range []float64{-1, 0.5, 0.875} {
+			want, wantMore := naive(d, q, 10, low)
+			got, more, err := tr.want(i, 10, low)
+			if err != nil {
+				t.Fatal(err)
+			}
+			if diff := cmp.Diff(want, got, cmp.Comparer(func(a, b []watchlist.FaceMatch) bool { return slices.Equal(a, b) })); diff != "" || more != wantMore {
+				t.Errorf("query %d, low %g: more %v, want %v\n%s", i, low, more, wantMore, diff)
 			}
 		}
 	}
@@ -105,20 +103,20 @@ func TestDifferencesCountsEveryWrongAnswer(t *testing.T) {
 	tr := bruteForce(d)
 	var got []answer
 	for i := range 5 {
-		m, more, err := tr.want("hit", i, 10, -1)
+		m, more, err := tr.want(i, 10, -1)
 		if err != nil {
 			t.Fatal(err)
 		}
 		got = append(got, answer{i, 10, -1, slices.Clone(m), more})
 	}
-	if n, err := tr.differences("hit", got); n != 0 || err != nil {
+	if n, err := tr.differences(got); n != 0 || err != nil {
 		t.Fatalf("%d differences, %v", n, err)
 	}
 	got[0].matches[3].Score = math.Nextafter(got[0].matches[3].Score, 2)
 	got[1].more = !got[1].more
 	got[2].matches = got[2].matches[:9]
 	got[3].matches[0], got[3].matches[1] = got[3].matches[1], got[3].matches[0]
-	if n, _ := tr.differences("hit", got); n != 4 {
+	if n, _ := tr.differences(got); n != 4 {
 		t.Errorf("%d differences found, 4 planted", n)
 	}
 }
@@ -128,7 +126,7 @@ func TestWantFailsWhenItCannotTell(t *testing.T) {
 	for i := range d.owner {
 		d.owner[i] = 0 // one person with 2000 photos
 	}
-	if _, _, err := bruteForce(d).want("hit", 0, 10, -1); err == nil {
+	if _, _, err := bruteForce(d).want(0, 10, -1); err == nil {
 		t.Error("96 rows of one person cannot tell the ten best people")
 	}
 }
@@ -151,7 +149,7 @@ func TestStepsOnSmallGalleries(t *testing.T) {
 	}
 	b := &bench{
 		Options: Options{
-			Passes: 2, Queries: 4, Medium: 800, Large: 1000, LoadSeconds: 0.02,
+			Passes: 2, Queries: 4, Medium: 800, Large: 1000,
 			Progress: func(string) {},
 		},
 		cal: cal, fitted: p, composite: both, report: &Report{},
@@ -161,14 +159,14 @@ func TestStepsOnSmallGalleries(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	if r := b.report; r.Answers == 0 || r.Differences != 0 || len(r.Load.Ratios) != loadSlices {
+	if r := b.report; r.Answers == 0 || r.Differences != 0 {
 		t.Errorf("%+v", r)
 	}
 	if _, err := json.Marshal(b.report); err != nil {
 		t.Errorf("the report can't be written: %v", err)
 	}
 	text := b.report.Markdown()
-	for _, want := range []string{"| recommended 1k |", "| dlib 1k |", " 0 differ", "inserts a second"} {
+	for _, want := range []string{"| recommended 1k |", "| dlib 1k |", " 0 differ"} {
 		if !bytes.Contains([]byte(text), []byte(want)) {
 			t.Errorf("the section lacks %q", want)
 		}

@@ -22,21 +22,17 @@ type ranked struct {
 // truth holds the best rows of every query, best first.
 type truth struct {
 	d    *data
-	best map[string][][]ranked
+	best [][]ranked
 }
 
 // bruteForce scores all rows with every query in float64: sum over the dimensions, in order, of the
 // squared difference, no fused multiply-add. It shares no code with the gallery.
 func bruteForce(d *data) *truth {
-	t := &truth{d: d, best: map[string][][]ranked{}}
-	for kind, qs := range d.queries {
-		best := make([][]ranked, len(qs.rows))
-		_ = eval.RunOnAllCores(len(best), func(i int) error {
-			best[i] = rank(d, qs.rows[i])
-			return nil
-		})
-		t.best[kind] = best
-	}
+	t := &truth{d: d, best: make([][]ranked, len(d.queries.rows))}
+	_ = eval.RunOnAllCores(len(t.best), func(i int) error {
+		t.best[i] = rank(d, d.queries.rows[i])
+		return nil
+	})
 	return t
 }
 
@@ -63,10 +59,10 @@ func exactScore(a, b []float32) float64 {
 // want gives the answer to a query: the k best people with a score of low or
 // more, each with the best photo, ties by entry and face id; and whether there
 // are more. It fails when the kept rows do not decide that.
-func (t *truth) want(kind string, query, k int, low float64) ([]watchlist.FaceMatch, bool, error) {
+func (t *truth) want(query, k int, low float64) ([]watchlist.FaceMatch, bool, error) {
 	var all []watchlist.FaceMatch
 	seen := map[int32]int{}
-	list := t.best[kind][query]
+	list := t.best[query]
 	for _, r := range list {
 		if r.score < low {
 			break
@@ -101,10 +97,10 @@ type answer struct {
 }
 
 // differences counts the answers that are not, bit for bit, the brute force's.
-func (t *truth) differences(kind string, got []answer) (int, error) {
+func (t *truth) differences(got []answer) (int, error) {
 	bad := 0
 	for _, a := range got {
-		want, more, err := t.want(kind, a.probe, a.k, a.low)
+		want, more, err := t.want(a.probe, a.k, a.low)
 		if err != nil {
 			return 0, err
 		}

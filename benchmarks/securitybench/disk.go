@@ -16,7 +16,6 @@ import (
 	"vigie/cluster/registry"
 	"vigie/cluster/store/seal"
 	"vigie/matcher/eval"
-	"vigie/models"
 	"vigie/node/upkeep/backup"
 )
 
@@ -39,7 +38,6 @@ type Disk struct {
 	// The same search on what one of the nodes holds, opened with its keys: of Stored values
 	// it must find all, or it proves nothing, and none of a probe.
 	Stored      int `json:"stored_values"`
-	ClearFound  int `json:"stored_values_found_in_clear"`
 	ClearProbes int `json:"probe_values_found_in_clear"`
 }
 
@@ -57,25 +55,30 @@ type loot struct {
 	failed                  error // the last refusal before the nodes were killed
 }
 
-// disk plants entries and probes, kills all nodes meanwhile, and searches their folders.
-func (b *bench) disk(ctx context.Context, dir string) (err error) {
-	home := filepath.Join(dir, "cluster")
-	c, err := b.start(ctx, home, b.Nodes)
-	if err != nil {
-		return err
-	}
-	defer func() { err = errors.Join(err, c.Close()) }()
-	l, err := b.plant(ctx, c)
-	if err != nil {
-		return err
-	}
-	r := &b.report.Disk
-	*r = Disk{Nodes: b.Nodes, Entries: l.acked, Probes: l.answered, Photos: b.ModelsDir != "", EntryValues: len(l.entries), ProbeValues: len(l.probes), Stored: len(l.stored)}
-	b.Progress(fmt.Sprintf("%d entries and %d probes were planted; searching the disks", l.acked, l.answered))
+// RunDisks plants entries and probes, kills all nodes meanwhile, and searches their folders.
+func RunDisks(ctx context.Context, o Options) (*Disk, error) {
+	r := &Disk{Nodes: o.Nodes, Photos: o.ModelsDir != ""}
+	return r, o.onCluster(ctx, o.Nodes, func(c *clustertest.Cluster, dir string) error {
+		l, err := o.plant(ctx, c)
+		if err != nil {
+			return err
+		}
+		o.Progress(fmt.Sprintf("%d entries and %d probes were planted; searching the disks", l.acked, l.answered))
+		if err := r.search(dir, l); err != nil {
+			return err
+		}
+		return r.searchInClear(ctx, c, l, filepath.Join(dir, "clear"))
+	})
+}
+
+// search looks for all that was planted in the files under dir.
+func (r *Disk) search(dir string, l *loot) error {
+	r.Entries, r.Probes = l.acked, l.answered
+	r.EntryValues, r.ProbeValues, r.Stored = len(l.entries), len(l.probes), len(l.stored)
 	sent := maps.Clone(l.entries)
 	maps.Copy(sent, l.stored)
 	maps.Copy(sent, l.probes)
-	found, err := clustertest.Find(home, sent)
+	found, err := clustertest.Find(dir, sent)
 	if err != nil {
 		return err
 	}
@@ -87,12 +90,12 @@ func (b *bench) disk(ctx context.Context, dir string) (err error) {
 		}
 		*list = append(*list, what+" in "+filepath.Base(found.Found[what]))
 	}
-	return b.inClear(ctx, c, l, filepath.Join(dir, "clear"))
+	return nil
 }
 
 // plant writes entries and searches probes until enough are acknowledged, and kills all
 // nodes while that goes on.
-func (b *bench) plant(ctx context.Context, c *clustertest.Cluster) (*loot, error) {
+func (o Options) plant(ctx context.Context, c *clustertest.Cluster) (*loot, error) {
 	ctx, stop := context.WithTimeout(ctx, plantingEnds)
 	defer stop()
 	l := &loot{entries: map[string][]byte{}, probes: map[string][]byte{}, stored: map[string][]byte{}}
@@ -100,7 +103,7 @@ func (b *bench) plant(ctx context.Context, c *clustertest.Cluster) (*loot, error
 	for w := range 4 * c.Len() {
 		wg.Go(func() {
 			for n := w; ctx.Err() == nil; n += 4 * c.Len() {
-				if err := b.plantOne(ctx, c, l, n, models.DlibModel); err != nil && ctx.Err() == nil {
+				if err := o.plantOne(ctx, c, l, n); err != nil && ctx.Err() == nil {
 					l.mu.Lock()
 					l.failed = err
 					l.mu.Unlock()
@@ -112,7 +115,7 @@ func (b *bench) plant(ctx context.Context, c *clustertest.Cluster) (*loot, error
 	err := eval.Poll(ctx, 5*time.Millisecond, func() (bool, error) {
 		l.mu.Lock()
 		defer l.mu.Unlock()
-		return l.acked >= b.Entries && l.answered >= b.Entries, nil
+		return l.acked >= o.Entries && l.answered >= o.Entries, nil
 	})
 	if err != nil {
 		wg.Wait()
@@ -129,12 +132,12 @@ func (b *bench) plant(ctx context.Context, c *clustertest.Cluster) (*loot, error
 }
 
 // plantOne writes one person as an entry and searches another.
-func (b *bench) plantOne(ctx context.Context, c *clustertest.Cluster, l *loot, n int, model string) error {
-	wanted, err := drawPerson(b.Portrait)
+func (o Options) plantOne(ctx context.Context, c *clustertest.Cluster, l *loot, n int) error {
+	wanted, err := drawPerson(o.Portrait)
 	if err != nil {
 		return err
 	}
-	traveller, err := drawPerson(b.Portrait)
+	traveller, err := drawPerson(o.Portrait)
 	if err != nil {
 		return err
 	}
@@ -148,7 +151,7 @@ func (b *bench) plantOne(ctx context.Context, c *clustertest.Cluster, l *loot, n
 		ID    string `json:"id"`
 		Index uint64 `json:"index"`
 	}
-	if err := ask(ctx, c, node, "POST", "/v1/entries", wanted.entry(model), &made); err != nil {
+	if err := ask(ctx, c, node, "POST", "/v1/entries", wanted.entry(), &made); err != nil {
 		return err
 	}
 	stored := map[string][]byte{}
@@ -166,7 +169,7 @@ func (b *bench) plantOne(ctx context.Context, c *clustertest.Cluster, l *loot, n
 	maps.Copy(l.stored, stored)
 	l.acked, l.index = l.acked+1, max(l.index, made.Index)
 	l.mu.Unlock()
-	if err := ask(ctx, c, node, "POST", "/v1/match", traveller.probe(model), nil); err != nil {
+	if err := ask(ctx, c, node, "POST", "/v1/match", traveller.probe(), nil); err != nil {
 		return err
 	}
 	l.mu.Lock()
@@ -201,9 +204,9 @@ func storedPhoto(ctx context.Context, c *clustertest.Cluster, node int, id, who 
 	return fmt.Errorf("entry %s has no photo", id)
 }
 
-// inClear starts the nodes again, so that one has everything that was acknowledged, stops
+// searchInClear starts the nodes again, so that one has everything that was acknowledged, stops
 // them, opens that one with its keys, and repeats the search there.
-func (b *bench) inClear(ctx context.Context, c *clustertest.Cluster, l *loot, dir string) error {
+func (r *Disk) searchInClear(ctx context.Context, c *clustertest.Cluster, l *loot, dir string) error {
 	errs := eval.RunEach(c.Len(), func(i int) error { return c.Restart(ctx, i) })
 	if err := errors.Join(errs...); err != nil {
 		return fmt.Errorf("start after the power cut: %w", err)
@@ -221,12 +224,12 @@ func (b *bench) inClear(ctx context.Context, c *clustertest.Cluster, l *loot, di
 	if err != nil {
 		return err
 	}
-	probes, err := clustertest.Find(dir, l.probes)
-	if err != nil {
-		return err
+	if r.Stored == 0 || len(found.Found) < r.Stored {
+		return fmt.Errorf("the search proves nothing: with the keys it finds %d of %d stored values", len(found.Found), r.Stored)
 	}
-	b.report.Disk.ClearFound, b.report.Disk.ClearProbes = len(found.Found), len(probes.Found)
-	return nil
+	probes, err := clustertest.Find(dir, l.probes)
+	r.ClearProbes = len(probes.Found)
+	return err
 }
 
 // open writes what a stopped node holds, records and photos, in clear to a folder: it backs

@@ -1,6 +1,4 @@
-// Package securitybench attacks real nodes and their files as a thief, a stranger on the
-// network and an account holder would, and measures what
-// it costs to record every search.
+// Package securitybench attacks real nodes as a thief of their disks and a sender of corrupted photos would.
 //
 // What is planted is made up and drawn anew for each run.
 package securitybench

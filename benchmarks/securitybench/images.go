@@ -4,11 +4,9 @@ import (
 	"bytes"
 	"context"
 	"errors"
-	"fmt"
 	"math/rand/v2"
 	"os"
 	"sync"
-	"sync/atomic"
 	"time"
 
 	"vigie/benchmarks"
@@ -22,15 +20,10 @@ const attackers = 4
 // ImageReport is the content of security-images.json: what a node did with photos that were
 // made to break what decodes them.
 type ImageReport struct {
-	Goals []eval.Goal `json:"goals"`
-	// Sent counts the spoilt photos that were answered, Status the answers by status, 0 for
-	// none.
-	Sent   int         `json:"sent"`
+	// Status counts the answers to the spoilt photos by status, 0 for none.
 	Status map[int]int `json:"by_status"`
-	// Ended tells that the node's process ended, Workers how often that which reads photos
-	// did and was started again.
-	Ended   bool `json:"node_ended"`
-	Workers int  `json:"face_workers_ended"`
+	// Workers is how often the process that reads photos ended and was started again.
+	Workers int `json:"face_workers_ended"`
 	// Sound is how long another user's search by photo took while as many clients sent the
 	// same photos whole, Hostile while they sent them spoilt. Failed counts that user's
 	// searches without a lead.
@@ -39,91 +32,62 @@ type ImageReport struct {
 	Failed  int          `json:"others_failed"`
 }
 
-// RunImages sends count spoilt copies of pictures, or as many as opt.Within allows, to a node
-// with the face engine. Before that it sends them whole for a quarter of that time at most.
-func RunImages(ctx context.Context, opt Options, pictures [][]byte, count int) (*ImageReport, error) {
-	b := &bench{Options: opt}
-	r := &ImageReport{Status: map[int]int{}}
-	err := inFolder(ctx, func(ctx context.Context, dir string) (err error) {
-		c, err := b.start(ctx, dir, 1)
-		if err != nil {
-			return err
-		}
-		defer func() { err = errors.Join(err, c.Close()) }()
-		pid := c.PID(0)
-		opt.Progress("sound photos")
+// RunImages sends spoilt copies of pictures to a node with the face engine, and fails if the node ends. Before that it sends them whole
+// for a quarter of the time.
+func RunImages(ctx context.Context, o Options, pictures [][]byte) (*ImageReport, error) {
+	r := &ImageReport{}
+	return r, o.onCluster(ctx, 1, func(c *clustertest.Cluster, _ string) error {
 		var failed int
-		if _, r.Sound, failed, err = b.beside(ctx, c, pictures, max(count/20, attackers), opt.Within/4, bytes.Clone); err != nil {
-			return err
+		o.Progress("sound photos")
+		_, r.Sound, failed = o.beside(ctx, c, pictures, o.Within/4, bytes.Clone)
+		o.Progress("spoilt photos")
+		r.Status, r.Hostile, r.Failed = o.beside(ctx, c, pictures, o.Within, spoilt)
+		r.Failed += failed
+		if !c.Running(0) {
+			return errors.New("the node has ended")
 		}
-		r.Failed = failed
-		opt.Progress("spoilt photos")
-		if r.Status, r.Hostile, failed, err = b.beside(ctx, c, pictures, count, opt.Within, spoilt); err != nil {
-			return err
-		}
-		r.Failed, r.Ended = r.Failed+failed, c.PID(0) != pid
 		log, err := os.ReadFile(c.LogFile(0))
 		r.Workers = bytes.Count(log, []byte("event=face_worker_ended"))
-		return err
+		return errors.Join(err, ctx.Err())
 	})
-	if err != nil {
-		return nil, fmt.Errorf("spoilt photos: %w", err)
-	}
-	for _, n := range r.Status {
-		r.Sent += n
-	}
-	r.Goals = r.goals()
-	return r, nil
 }
 
 // beside sends photos, changed, from several clients, and searches the portrait as another
 // user meanwhile. It gives the answers by status, and that user's times and failures.
-func (b *bench) beside(
-	ctx context.Context, c *clustertest.Cluster, pictures [][]byte, count int, within time.Duration, change func([]byte) []byte,
-) (map[int]int, eval.Latency, int, error) {
-	end := time.Now().Add(within)
+func (o Options) beside(
+	ctx context.Context, c *clustertest.Cluster, pictures [][]byte, during time.Duration, change func([]byte) []byte,
+) (map[int]int, eval.Latency, int) {
 	status := map[int]int{}
 	var mu sync.Mutex
-	var next atomic.Int64
-	var senders, other sync.WaitGroup
-	for range attackers {
-		senders.Go(func() {
-			for next.Add(1) <= int64(count) && time.Now().Before(end) && ctx.Err() == nil {
-				var refused *benchmarks.Refusal
-				code, err := 200, ask(ctx, c, 0, "POST", "/v1/match", photoProbe(change(pick(pictures))), nil)
-				if errors.As(err, &refused) {
-					code = refused.Status
-				} else if err != nil {
-					code = 0
-				}
-				mu.Lock()
-				status[code]++
-				mu.Unlock()
+	var senders sync.WaitGroup
+	senders.Go(func() {
+		_, _, _ = eval.TimeCalls(ctx, attackers, during, func(_, _ int) error {
+			code, err := 200, ask(ctx, c, 0, "POST", "/v1/match", photoProbe(change(pick(pictures))), nil)
+			if refused, ok := errors.AsType[*benchmarks.Refusal](err); ok {
+				code = refused.Status
+			} else if err != nil {
+				code = 0
 			}
+			mu.Lock()
+			defer mu.Unlock()
+			status[code]++
+			return nil
 		})
-	}
-	done := make(chan struct{})
+	})
 	var took []time.Duration
 	failed := 0
-	other.Go(func() {
-		for {
-			begin := time.Now()
-			if err := ask(ctx, c, 0, "POST", "/v1/match", photoProbe(b.Portrait), nil); err != nil {
-				failed++
-			}
-			took = append(took, time.Since(begin))
-			select {
-			case <-done:
-				return
-			case <-time.After(10 * time.Millisecond):
-			}
+	for end := time.Now().Add(during); time.Now().Before(end) && ctx.Err() == nil; time.Sleep(10 * time.Millisecond) {
+		begin := time.Now()
+		if err := ask(ctx, c, 0, "POST", "/v1/match", photoProbe(o.Portrait), nil); err != nil {
+			failed++
 		}
-	})
+		took = append(took, time.Since(begin))
+	}
 	senders.Wait()
-	close(done)
-	other.Wait()
-	return status, eval.Summarise(took), failed, ctx.Err()
+	return status, eval.Summarise(took), failed
 }
+
+func pick[T any](of []T) T { return of[rand.IntN(len(of))] }
 
 func photoProbe(photo []byte) map[string]any {
 	return map[string]any{"purpose": "test", "reason": "benchmark", "photos": []map[string]any{{"image": photo}}}
@@ -161,34 +125,4 @@ func spoilt(picture []byte) []byte {
 		b = b[:64+rand.IntN(len(b)-63)]
 	}
 	return b
-}
-
-func (r *ImageReport) goals() []eval.Goal {
-	ended := 0.0
-	if r.Ended {
-		ended = 1
-	}
-	slower := eval.Goal{
-		What: "another user's search by photo, p99, beside spoilt photos over beside sound ones", Want: 2, AtMost: true, Unit: "x",
-		Rests: fmt.Sprintf("%d and %d searches", r.Hostile.Count, r.Sound.Count),
-	}
-	if r.Sound.P99 > 0 {
-		slower = slower.Judge(r.Hostile.P99 / r.Sound.P99)
-	}
-	return []eval.Goal{
-		eval.Goal{What: "ends of the node", AtMost: true, Rests: fmt.Sprintf("%d spoilt photos", r.Sent)}.Judge(ended),
-		eval.Goal{
-			What: "another user's searches that failed meanwhile", AtMost: true,
-			Rests: fmt.Sprintf("%d searches", r.Hostile.Count+r.Sound.Count),
-		}.Judge(float64(r.Failed)),
-		slower,
-	}
-}
-
-// Markdown gives the section of the area's page in docs/benchmarks.
-func (r *ImageReport) Markdown() string {
-	var b eval.Page
-	b.WriteString(eval.GoalTable(r.Goals))
-	fmt.Fprintf(&b, "\nAnswers by status: %s. The face worker ended %d times.\n", counts(r.Status), r.Workers)
-	return b.String()
 }

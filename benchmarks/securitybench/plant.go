@@ -11,6 +11,7 @@ import (
 	"strings"
 
 	"vigie/benchmarks"
+	"vigie/models"
 	"vigie/watchlist"
 )
 
@@ -79,9 +80,9 @@ func addPhoto(out map[string][]byte, what string, photo []byte) {
 	out[what+" in base64"] = []byte(base64.StdEncoding.EncodeToString(photo[at : at+48]))
 }
 
-// entry is the person as an entry; model names the encoder of the template.
-func (p person) entry(model string) map[string]any {
-	e := benchmarks.MakeEntry("Specimen "+p.surname, p.template, model)
+// entry is the person as an entry.
+func (p person) entry() map[string]any {
+	e := benchmarks.MakeEntry("Specimen "+p.surname, p.template, models.DlibModel)
 	e["documents"] = []map[string]any{{"type": "passport", "number": p.number, "issuer": "SEN"}}
 	if p.photo != nil {
 		e["faces"] = append(e["faces"].([]map[string]any), map[string]any{"photo": map[string]any{"image": p.photo}})
@@ -90,7 +91,7 @@ func (p person) entry(model string) map[string]any {
 }
 
 // probe is the person as a traveller who is searched.
-func (p person) probe(model string) map[string]any {
+func (p person) probe() map[string]any {
 	out := map[string]any{
 		"purpose": "test", "reason": "benchmark", "names": []map[string]any{{"full": "Specimen " + p.surname}},
 		"documents": []map[string]any{{"number": p.number}},
@@ -98,7 +99,7 @@ func (p person) probe(model string) map[string]any {
 	if p.photo != nil {
 		out["photos"] = []map[string]any{{"image": p.photo}}
 	} else {
-		out["templates"] = []map[string]any{{"values": p.template, "model": model}}
+		out["templates"] = []map[string]any{{"values": p.template, "model": models.DlibModel}}
 	}
 	return out
 }

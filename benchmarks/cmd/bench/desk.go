@@ -7,10 +7,8 @@ import (
 	"fmt"
 	"slices"
 	"strings"
-	"time"
 
 	"vigie/benchmarks/desk"
-	"vigie/matcher/eval"
 	"vigie/models"
 )
 
@@ -21,17 +19,17 @@ const deskNames = "benchmarks/testdata/names"
 func makeDeskOptions(f flags) (desk.Options, error) {
 	o := desk.Options{
 		Binary: f.binary, Names: cmp.Or(f.names, deskNames), ModelsDir: f.models, Cache: f.templates, Seed: f.seed,
-		Sizes: []int{200, 2000, 20_000}, Splits: 3, Strangers: 840, Listed: 340, SpeedEntries: 100_000, SpeedSearches: 2000,
+		Sizes: []int{200, 2000, 20_000}, Splits: 3, Strangers: 840, Listed: 340,
 		Parts: desk.ListParts(), Progress: printProgress,
 	}
 	if f.quick {
-		o.Sizes, o.Splits, o.Strangers, o.Listed, o.SpeedEntries, o.SpeedSearches = []int{200, 2000}, 1, 250, 100, 2000, 100
+		o.Sizes, o.Splits, o.Strangers, o.Listed = []int{200, 2000}, 1, 250, 100
 	}
 	if f.entries < 0 || f.rounds < 0 {
 		return o, errors.New("-entries or -rounds is negative: give a positive number, or leave the flag out")
 	}
 	if f.entries > 0 {
-		o.Sizes, o.SpeedEntries = []int{f.entries}, f.entries
+		o.Sizes = []int{f.entries}
 	}
 	if f.rounds > 0 {
 		o.Rounds, o.Splits = f.rounds, (f.rounds+3)/4
@@ -59,7 +57,7 @@ func measureDesk(ctx context.Context, f flags) error {
 		return err
 	}
 	title := "dlib alone"
-	if f.faces == "" || f.parts == "speed" {
+	if f.faces == "" {
 		title = "Names alone"
 		printProgress("no photos: measuring on names alone; the documented rates stay as they are")
 	} else if o.Faces, err = encodeWithInstalled(ctx, f); err != nil {
@@ -77,16 +75,7 @@ func measureDesk(ctx context.Context, f flags) error {
 	if err != nil {
 		return err
 	}
-	// The time of a search has a section of its own, so that it can be measured without the rates.
-	if report.Speed.Entries > 0 {
-		s := section{"desk-speed", "The time of a search by papers", "make bench-desk DESK_PHOTOS= BENCH='-parts speed'"}
-		err = f.publish(s, report.Speed, report.Speed.Markdown(), !f.quick && f.entries == 0)
-	}
-	if err != nil || len(report.Rows) == 0 {
-		return err
-	}
-	text := report.Markdown() + eval.Details + eval.GoalTable(report.Goals())
-	return f.publish(section{"desk", title, "make bench-desk"}, report, text, f.isWholeDesk())
+	return f.publish(section{"desk", title, "make bench-desk"}, report, report.Markdown(), f.isWholeDesk())
 }
 
 // measureDeskPair measures the desk with dlib and the recommended second encoder.
@@ -96,8 +85,7 @@ func measureDeskPair(ctx context.Context, f flags, o desk.Options) error {
 		return err
 	}
 	s := section{"desk-second", "dlib and " + models.RecommendedRecipe + ", as recommended", "make bench-desk"}
-	text := report.Markdown() + eval.Details + eval.GoalTable(report.Goals())
-	return f.publish(s, report, text, f.isWholeDesk())
+	return f.publish(s, report, report.Markdown(), f.isWholeDesk())
 }
 
 // measureRealNames measures false leads and misses on the names of public figures, through running nodes.
@@ -116,18 +104,15 @@ func measureRealNames(ctx context.Context, f flags) error {
 	return f.publish(section{"desk-real", "Results", "make bench-real-names"}, report, report.Markdown(), !f.quick)
 }
 
-// measureBackup times searches while a running node is backed up.
-func measureBackup(ctx context.Context, f flags) error {
-	if f.names == "" {
-		return errors.New("give -names DIR (make bench-backup does)")
-	}
-	o := desk.BackupOptions{Binary: f.binary, Names: f.names, Seed: f.seed, Entries: 100_000, Usual: 15 * time.Second, Passes: 3}
+// measurePapers times searches by papers.
+func measurePapers(ctx context.Context, f flags) error {
+	entries, searches := 100_000, 2000
 	if f.quick {
-		o.Entries, o.Usual, o.Passes = 2000, time.Second, 1
+		entries, searches = 2000, 100
 	}
-	report, err := desk.MeasureBackup(ctx, o)
+	speed, err := desk.MeasureSpeed(ctx, desk.Options{Binary: f.binary, Names: cmp.Or(f.names, deskNames), Seed: f.seed}, entries, searches)
 	if err != nil {
 		return err
 	}
-	return f.publish(section{"backup", "Results", "make bench-backup"}, report, report.Markdown(), !f.quick)
+	return f.publish(section{"desk-speed", "The time of a search by papers", "make bench-papers"}, speed, speed.Markdown(), !f.quick)
 }

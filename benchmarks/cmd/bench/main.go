@@ -36,10 +36,9 @@ type flags struct {
 	names, templates, models         string
 	quick                            bool
 	parts, press                     string
-	clients, entries, rounds         int
+	entries, rounds                  int
 	planted, fit, groups             string
 	clusters, nodes, atOnce, persons int
-	within                           time.Duration
 	seed                             uint64
 	// machine is read at the start, before the benchmark adds its own load.
 	machine eval.Machine
@@ -47,25 +46,23 @@ type flags struct {
 
 // areas holds the driver of each value of -area.
 var areas = map[string]func(context.Context, flags) error{
-	"core":              measureCore,
-	"faces":             measureFaces,
-	"border":            measureBorder,
-	"calibrations":      fitShipped,
-	"search":            measureSearch,
-	"morphs":            measureMorphs,
-	"names":             measureNames,
-	"desk":              measureDesk,
-	"real-names":        measureRealNames,
-	"backup":            measureBackup,
-	"cluster":           measureCluster,
-	"regional":          measureRegional,
-	"security":          measureSecurity,
-	"security-requests": measureSecurity,
-	"security-images":   measureSecurity,
-	"chaos":             measureChaos,
-	"face-layout":       layOutFaces,
-	"cues":              measureCues,
-	"spoilt":            measureSpoilt,
+	"core":         measureCore,
+	"faces":        measureFaces,
+	"border":       measureBorder,
+	"calibrations": fitShipped,
+	"search":       measureSearch,
+	"morphs":       measureMorphs,
+	"names":        measureNames,
+	"desk":         measureDesk,
+	"real-names":   measureRealNames,
+	"papers":       measurePapers,
+	"cluster":      measureCluster,
+	"regional":     measureRegional,
+	"security":     measureSecurity,
+	"chaos":        measureChaos,
+	"face-layout":  layOutFaces,
+	"cues":         measureCues,
+	"spoilt":       measureSpoilt,
 }
 
 func run(ctx context.Context) (err error) {
@@ -75,25 +72,22 @@ func run(ctx context.Context) (err error) {
 	flag.StringVar(&f.faces, "faces", "", "for -area faces, search, morphs, desk, spoilt and face-layout: DIR/<group>/<person>/<photo>.jpg")
 	flag.StringVar(&f.press, "press", "", "for -area border and calibrations: press photos, DIR/<person>/<photo>.jpg")
 	flag.StringVar(&f.portraits, "portraits", "", "for -area morphs: the folder of consented portraits")
-	flag.StringVar(&f.names, "names", "", "for -area names, desk, real-names and backup: the folder of labelled names")
+	flag.StringVar(&f.names, "names", "", "for -area names, desk, real-names and papers: the folder of labelled names")
 	flag.StringVar(&f.templates, "templates", "", "for -area faces, search and desk: a private folder that keeps templates between runs")
 	flag.StringVar(&f.peers, "peers", "", "for -area search: the program of benchmarks/peers; \"\" leaves FAISS and OpenBLAS out")
 	flag.StringVar(&f.only, "only", "", "for -area search: only the steps whose name contains this, nothing is written; "+
-		"for -area faces and desk: dlib or second; for -area names: accuracy or speed; for -area core: recommended; "+
+		"for -area faces and desk: dlib or second; for -area names: accuracy or speed; "+
 		"for -area cluster: of writes, faults, list, idle and edge those, with commas, nothing is written")
 	flag.StringVar(&f.models, "models", "var/models", "the face models; \"\" leaves photos out")
 	flag.StringVar(&f.portrait, "portrait", "var/demo-faces/profile-picture-1.jpg", "a JPEG of one face")
 	flag.StringVar(&f.out, "out", "benchmarks/out", "folder of the JSON results")
 	flag.StringVar(&f.results, "results", "docs/benchmarks", "the folder of the areas' pages, or one Markdown file")
-	flag.IntVar(&f.clients, "clients", 0, "for -area cluster: one pass of the writes by so many clients, nothing is written; 0 for all")
-	flag.DurationVar(&f.within, "within", 2*time.Minute, "for -area security and its parts: how long events may be written, "+
-		"and requests or photos sent; they are judged as far as they came")
 	flag.StringVar(&f.parts, "parts", "", "for -area desk: only these, with commas, nothing is written: "+
 		strings.Join(desk.ListParts(), ", "))
-	flag.IntVar(&f.entries, "entries", 0, "for -area desk: the one length of the officials' list and of the timed one, nothing is written")
+	flag.IntVar(&f.entries, "entries", 0, "for -area desk: the one length of the officials' list, nothing is written")
 	flag.IntVar(&f.rounds, "rounds", 0, "for -area desk: so many rounds in place of 12, nothing is written; "+
 		"for -area chaos: the least number of faults of a cluster in place of 101")
-	flag.Uint64Var(&f.seed, "seed", 2026, "for -area names, desk, real-names and backup: the seed of lists and travellers; "+
+	flag.Uint64Var(&f.seed, "seed", 2026, "for -area names, desk, real-names and papers: the seed of lists and travellers; "+
 		"for -area chaos: that of the first cluster's faults, the next ones count on")
 	flag.StringVar(&f.planted, "planted", "", "for -area chaos: a program built with the tag plantedbugs, to see the checks fail")
 	flag.IntVar(&f.clusters, "clusters", 16, "for -area chaos: how many clusters are broken, each a new one")

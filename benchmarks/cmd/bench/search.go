@@ -15,11 +15,10 @@ import (
 func measureSearch(ctx context.Context, f flags) error {
 	opt := search.Options{
 		Peers: f.peers, Passes: 5, Queries: 20,
-		Medium: 100_000, Large: 1_000_000, LoadSeconds: 1, Only: f.only,
-		Progress: printProgress,
+		Medium: 100_000, Large: 1_000_000, Only: f.only, Progress: printProgress,
 	}
 	if f.quick {
-		opt.Passes, opt.Queries, opt.LoadSeconds = 2, 8, 0.25
+		opt.Passes, opt.Queries = 2, 8
 		opt.Medium, opt.Large = 4000, 10_000
 	}
 	var err error

@@ -10,6 +10,7 @@ import (
 	"image/png"
 	"path/filepath"
 	"slices"
+	"time"
 
 	"golang.org/x/image/bmp"
 	"golang.org/x/image/draw"
@@ -21,38 +22,31 @@ import (
 // measureSecurity attacks real processes and their files.
 func measureSecurity(ctx context.Context, f flags) (err error) {
 	opt := securitybench.Options{
-		Binary: f.binary, Nodes: 3, Entries: 200, Events: 1_000_000, Writers: 64, Requests: 100_000, Within: f.within,
-		Progress: printProgress,
+		Binary: f.binary, ModelsDir: f.models, Nodes: 3, Entries: 200, Within: 2 * time.Minute, Progress: printProgress,
 	}
-	photos := 50_000
 	if f.quick {
-		opt.Nodes, opt.Entries, opt.Events, opt.Requests, photos = 1, 20, 5000, 2000, 100
+		opt.Nodes, opt.Entries, opt.Within = 1, 20, 4*time.Second
 	}
-	if f.area != "security-requests" {
-		opt.ModelsDir = f.models
-		if opt.Portrait, err = f.readPortrait(); err != nil {
-			return err
-		}
+	if opt.Portrait, err = f.readPortrait(); err != nil {
+		return err
 	}
-	var report interface{ Markdown() string }
-	title := "Stolen disks and the audit log"
-	switch f.area {
-	case "security-requests":
-		title = "Random requests"
-		report, err = securitybench.RunRequests(ctx, opt)
-	case "security-images": // It needs a program with the face engine.
-		title = "Corrupted photos"
-		var pictures [][]byte
-		if pictures, err = picturesOf(opt.Portrait); err == nil {
-			report, err = securitybench.RunImages(ctx, opt, pictures, photos)
-		}
-	default:
-		report, err = securitybench.Run(ctx, opt)
-	}
+	disks, err := securitybench.RunDisks(ctx, opt)
 	if err != nil {
-		return fmt.Errorf("measure security: %w", err)
+		return fmt.Errorf("search stolen disks: %w", err)
 	}
-	return f.publish(section{f.area, title, "make bench-security"}, report, report.Markdown(), !f.quick)
+	err = f.publish(section{"security", "Stolen disks", "make bench-security"}, disks, disks.Markdown(), !f.quick)
+	if err != nil || opt.Portrait == nil {
+		return err
+	}
+	pictures, err := picturesOf(opt.Portrait)
+	if err != nil {
+		return err
+	}
+	photos, err := securitybench.RunImages(ctx, opt, pictures)
+	if err != nil {
+		return fmt.Errorf("send corrupted photos: %w", err)
+	}
+	return f.publish(section{"security-images", "Corrupted photos", "make bench-security"}, photos, photos.Markdown(), !f.quick)
 }
 
 // specimens are the patterns of pictures of a drawn face, from the root of the repository: JPEG and WebP, and then HEIC,

@@ -1,4 +1,4 @@
-// Times a scan with a face on a slow tablet and two thin links, beside the last release. See `make bench-thin-link`.
+// Times a scan with a face on a slow tablet and two thin links. See `make bench-thin-link`.
 import assert from 'node:assert/strict'
 import { writeFile } from 'node:fs/promises'
 import { cpus, loadavg } from 'node:os'
@@ -10,7 +10,7 @@ import { drawScene, readPortrait, readScene } from './scene.js'
 import { passports } from './wedge.js'
 import { fr, world } from './world.js'
 
-const [faces, lastRelease] = process.argv.slice(2)
+const [faces] = process.argv.slice(2)
 const slowdown = 6
 const makeLink = (down, up) => ({ offline: false, latency: 400, downloadThroughput: down * 125, uploadThroughput: up * 125 })
 const links = { '400 kbit/s': makeLink(400, 400), '50/30 kbit/s': makeLink(50, 30) }
@@ -77,36 +77,31 @@ async function checkTraveller({ page, wire }, link, followsAnswer) {
 
 test('from a scan with a face to the answer', async (t) => {
   const persons = await listLondoners(faces)
-  const posts = { release: await openPost(t, lastRelease), tree: await openPost(t, binary) }
-  for (const post of Object.values(posts)) {
-    for (const [i, { isListed }] of scenes.entries()) if (isListed) await enrol(post.cluster, persons[i][0])
-    await post.page.addInitScript(recordPictures)
-    await post.page.reload()
-    post.wire = await post.context.newCDPSession(post.page)
-    await post.wire.send('Network.enable')
-  }
+  const post = await openPost(t, binary)
+  const { page } = post
+  for (const [i, { isListed }] of scenes.entries()) if (isListed) await enrol(post.cluster, persons[i][0])
+  await page.addInitScript(recordPictures)
+  await page.reload()
+  post.wire = await post.context.newCDPSession(page)
+  await post.wire.send('Network.enable')
   const rows = []
   for (const [i, { side, isBusy, isListed, followsAnswer }] of scenes.entries()) {
-    const { page } = posts.tree
     await drawScene(page, [{ ...(await readPortrait(page, persons[i][1])), side }], { isBusy })
     await writeFile(join(world.cluster.dir, 'camera.mjpeg'), await readScene(page))
     for (const link in links) {
-      for (const program of i % 2 ? ['tree', 'release'] : ['release', 'tree']) {
-        const { times, sizes, down, lead } = await checkTraveller(posts[program], links[link], followsAnswer)
-        assert.deepEqual([lead.faces.length, lead.candidates.length > 0], [1, isListed])
-        console.log(`scene ${i + 1}, ${link}, ${program}: ${Math.round(times.total)} ms, ${sizes.join(' + ')} bytes up, ${down} down`)
-        rows.push({ link, program, ...times })
-      }
+      const { times, sizes, down, lead } = await checkTraveller(post, links[link], followsAnswer)
+      assert.deepEqual([lead.faces.length, lead.candidates.length > 0], [1, isListed])
+      console.log(`scene ${i + 1}, ${link}: ${Math.round(times.total)} ms, ${sizes.join(' + ')} bytes up, ${down} down`)
+      rows.push({ link, ...times })
     }
   }
+  const means = {}
   for (const link in links) {
-    const [release, tree] = Object.keys(posts).map((program) => {
-      const own = rows.filter((row) => row.link === link && row.program === program)
-      const average = (part) => Math.round(own.reduce((sum, row) => sum + row[part], 0) / own.length)
-      return Object.fromEntries(['prepare', 'search', 'paint', 'total'].map((part) => [part, average(part)]))
-    })
-    console.log(`${link}: ${(tree.total / release.total).toFixed(2)} of the last release's time; means in ms:`)
-    console.table({ release, tree })
+    const own = rows.filter((row) => row.link === link)
+    const average = (part) => Math.round(own.reduce((sum, row) => sum + row[part], 0) / own.length)
+    means[link] = Object.fromEntries(['prepare', 'search', 'paint', 'total'].map((part) => [part, average(part)]))
   }
+  console.log('Means in ms:')
+  console.table(means)
   console.log(`${cpus()[0].model}, load ${loadavg()[0]}, Chromium ${world.browser.version()}`)
 })

@@ -3,11 +3,12 @@ package core
 import (
 	"fmt"
 	"os"
+	"os/exec"
+	"slices"
 	"strconv"
 	"strings"
-
-	"github.com/prometheus/procfs"
-	"golang.org/x/sys/unix"
+	"testing"
+	"time"
 
 	"vigie/matcher/eval"
 )
@@ -56,27 +57,44 @@ func resident(pid int) (float64, error) {
 	return float64(own+files) * 1024 / 1e6, nil
 }
 
-// pin holds all threads of a process, and of those that it started, on the first n
-// cores; threads that they start later inherit that.
-func pin(pid, n int) error {
-	var set unix.CPUSet
-	for c := range n {
-		set.Set(c)
-	}
+// readUsage returns the processor time and the peak memory of a node and its face worker, added up. Mapped files count.
+func readUsage(b *testing.B, pid int) (seconds, megabytes float64) {
 	pids, err := family(pid)
-	if err != nil {
-		return err
+	must(b, err)
+	for _, pid := range pids {
+		user, system, err := eval.ProcessTime(pid)
+		must(b, err)
+		seconds += (user + system).Seconds()
+		megabytes += float64(eval.ReadKilobytes(fmt.Sprintf("/proc/%d/status", pid), "VmHWM")) * 1024 / 1e6
 	}
-	for _, p := range pids {
-		threads, err := procfs.AllThreads(p)
-		if err != nil {
-			return fmt.Errorf("list the threads: %w", err)
+	return seconds, megabytes
+}
+
+// awaitIdle waits until a node has used less than a twentieth of a core for three seconds.
+func awaitIdle(b *testing.B, pid int) {
+	const period = 3 * time.Second
+	before, _ := readUsage(b, pid)
+	for {
+		time.Sleep(period)
+		now, _ := readUsage(b, pid)
+		if now-before < period.Seconds()/20 {
+			return
 		}
-		for _, t := range threads {
-			if err := unix.SchedSetaffinity(t.PID, &set); err != nil && err != unix.ESRCH { // it may have ended
-				return fmt.Errorf("hold a thread: %w", err)
-			}
-		}
+		before = now
 	}
-	return nil
+}
+
+// A node's face worker is a process of its own: it is found and counted.
+func TestFamily(t *testing.T) {
+	alone, err := resident(os.Getpid())
+	if err != nil || alone < 1 {
+		t.Fatalf("%.1f MB, %v", alone, err)
+	}
+	child := exec.Command("sleep", "60")
+	must(t, child.Start())
+	defer func() { _, _ = child.Process.Kill(), child.Wait() }()
+	pids, err := family(os.Getpid())
+	if err != nil || !slices.Contains(pids, child.Process.Pid) || pids[0] != os.Getpid() {
+		t.Errorf("%v lacks %d, %v", pids, child.Process.Pid, err)
+	}
 }

@@ -1,7 +1,0 @@
-//go:build !linux
-
-package regionalbench
-
-import "errors"
-
-func enter(string) error { return errors.ErrUnsupported }
