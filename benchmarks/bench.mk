@@ -3,7 +3,7 @@
 TIMED = bench-load bench-cluster bench-core bench-papers bench-kernels bench-demo bench-thin-link bench-search bench-names bench-lists \
   bench-regional bench-security bench-country bench-width
 # These count, so other work does not change their figures.
-COUNTED = bench-real-names bench-desk bench-faces bench-spoilt bench-morphs bench-mrz bench-cutouts bench-post sim-bugs sim chaos
+COUNTED = bench-real-names bench-desk bench-faces bench-cues bench-spoilt bench-morphs bench-mrz bench-cutouts bench-post sim-bugs sim chaos
 .PHONY: help-bench bench bench-counts $(TIMED) $(COUNTED) var/faces bench-encoder sim-short fuzz-search calibrate-faces calibrate-names soak
 
 help-bench:
@@ -47,15 +47,18 @@ var/faces: ## VIGIE_TESTDATA's photos as var/faces/GROUP/PERSON/PHOTO, which `vi
 	$(LAY_OUT_FACES)
 
 # The benchmarks of faces take the recommended models from VIGIE_TESTDATA if they are there, and never download them.
-INTEL = $(VIGIE_TESTDATA)/models/reid-0095
 bench-encoder: models
-	@if [ -d "$(INTEL)" ]; then $(MAKE) --no-print-directory models-recommended FROM="$(INTEL)"; fi
+	@if [ -d "$(PUBLISHED)/reid-0095" ]; then $(MAKE) --no-print-directory models-recommended FROM="$(PUBLISHED)"; fi
 
 BORDER = -faces var/faces -press "$(VIGIE_TESTDATA)/faces-wild/lfw"
 bench-faces: bench-encoder var/faces ## error rates on VIGIE_TESTDATA's photos: per group, in press photos and in poor conditions
 	$(call need-data,$(VIGIE_TESTDATA)/faces-wild/lfw)
 	$(RUN_AREA) faces -faces var/faces $(BENCH)
 	$(RUN_AREA) border $(BORDER) $(BENCH)
+
+bench-cues: bench-encoder var/faces ## cues raised by clean and by poor photos
+	$(call need-data,$(VIGIE_TESTDATA)/faces-wild)
+	$(RUN_AREA) cues $(BENCH) var/faces "$(VIGIE_TESTDATA)/faces-wild"
 
 bench-spoilt: build bench-encoder var/faces ## listed persons whose photos are spoilt
 	$(RUN_AREA) spoilt -faces var/faces $(BENCH)

@@ -156,6 +156,7 @@ func (b *bench) entry(category watchlist.Category, name string, template []float
 	}
 	e := benchmarks.MakeEntry(name, template, b.cal.Model())
 	e["category"], e["releasable_to"] = category, []string{"MLI", "GMB"}
+	e["facts"] = "specimen"
 	e["documents"] = []map[string]any{{"type": "passport", "number": number, "issuer": "SEN"}}
 	return e
 }
