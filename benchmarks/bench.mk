@@ -32,8 +32,11 @@ RUN_AREA = $(GO) run ./benchmarks/cmd/bench -area
 # Go benchmarks only print their figures. They find the program by this variable.
 RUN_GO_BENCHMARKS = VIGIE_BINARY=$(abspath bin/vigie) $(GO) test -v -run '^$$' -benchtime 1x -timeout 60m
 
-bench-core: build bench-encoder demo-faces ## from a photo to its answer, beside go-face
-	$(RUN_AREA) core $(BENCH)
+# Photos are timed as on a processor without AVX-512, unless the command line has AVX2=.
+AVX2 = $(shell grep -m1 -ow avx512f /proc/cpuinfo)
+WITH_PROCESSOR = $(if $(AVX2),-exec 'env LD_PRELOAD=$(abspath var/bench/noavx512.so)')
+bench-core: build bench-encoder demo-faces var/bench/noavx512.so ## from a photo to its answer, beside go-face
+	$(GO) run $(WITH_PROCESSOR) ./benchmarks/cmd/bench -area core $(BENCH)
 
 bench-papers: build ## the time of a search by papers among 100,000 entries
 	$(RUN_AREA) papers $(BENCH)
@@ -91,13 +94,12 @@ bench-thin-link: build bench-encoder demo-faces ## scan to answer on a slow tabl
 
 # LOAD=Node, LOAD=Kill or LOAD=LargeEncoder runs one part.
 LOAD = Node|Kill|LargeEncoder
-# The nodes run as on a processor without AVX-512, unless the command line has AVX2=.
-AVX2 = only
-WITH_PROCESSOR = $(if $(AVX2),-exec 'env LD_PRELOAD=$(abspath var/bench/noavx512.so)')
 bench-load: build test-models demo-faces var/bench/noavx512.so ## an officer beside a busy gate; memory; a start after a kill
 	VIGIE_MODELS=$(abspath var/models-test) $(RUN_GO_BENCHMARKS) $(WITH_PROCESSOR) -bench '$(LOAD)' ./benchmarks/core $(BENCH)
 
 bench-kernels: build test-models demo-faces var/bench/noavx.so var/bench/noavx512.so ## a portrait, by processor
+	@grep -m1 -w avx512f /proc/cpuinfo | grep -qw cpuid_fault || \
+	  { echo "$@ needs a processor with the flags avx512f and cpuid_fault" >&2; exit 1; }
 	VIGIE_MODELS=$(abspath var/models-test) $(RUN_GO_BENCHMARKS) -bench Kernels ./benchmarks/core -entries 2000 $(BENCH)
 
 var/bench/noavx.so var/bench/noavx512.so: benchmarks/peers/noavx512.c

@@ -40,7 +40,7 @@ func BenchmarkNode(b *testing.B) {
 	n := startNode(b, models.RecommendedRecipe, nil)
 	b.Logf("%d entries; AVX-512: %v", *listSize, cpu.X86.HasAVX512F)
 	b.Run("Zone", n.measureZones)
-	b.Run("Portrait", n.measurePortraits)
+	b.Run("Stages", n.measureStages)
 	b.Run("GateAlone", n.measureGateAlone)
 	b.Run("Officer", n.measureOfficer)
 }
@@ -88,14 +88,12 @@ func (n *measuredNode) timeRequest(ctx context.Context, key, path string, body j
 	return time.Since(start), err
 }
 
-// measurePortraits reports the median time from a portrait to its answer, and that of each stage.
-func (n *measuredNode) measurePortraits(b *testing.B) {
+// measureStages reports the median time of each stage of a search by portrait.
+func (n *measuredNode) measureStages(b *testing.B) {
 	times := map[string][]time.Duration{}
 	for range 200 {
 		var lead struct{ Stages []watchlist.StageTime }
-		start := time.Now()
 		must(b, benchmarks.Call(b.Context(), n.cluster, 0, "POST", "/v1/match", n.portrait.body, &lead))
-		times["answer"] = append(times["answer"], time.Since(start))
 		for _, s := range lead.Stages {
 			times[s.Stage] = append(times[s.Stage], time.Duration(s.Micros)*time.Microsecond)
 		}
