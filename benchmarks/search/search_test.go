@@ -91,8 +91,8 @@ func TestBruteForceIsTheNaiveScan(t *testing.T) {
 			if err != nil {
 				t.Fatal(err)
 			}
-			if diff := cmp.Diff(want, got, cmp.Comparer(func(a, b []watchlist.FaceMatch) bool { return slices.Equal(a, b) })); diff != "" || more != wantMore {
-				t.Errorf("query %d, low %g: more %v, want %v\n%s", i, low, more, wantMore, diff)
+			if !slices.Equal(want, got) || more != wantMore {
+				t.Errorf("query %d, low %g: more %v, want %v\n%s", i, low, more, wantMore, cmp.Diff(want, got))
 			}
 		}
 	}
