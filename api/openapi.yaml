@@ -1939,8 +1939,8 @@ paths:
         not yet confirmed deleting its copy. It was told to delete the copy, or will be told at its next
         contact. A partner signs a confirmation every ten minutes (`signed_at`). In between, it confirms
         without a signature to the node that it contacts, so that node may know more than the others. A
-        partner that has confirmed a deletion leaves this list some months later. A former partner is not
-        listed, and may still have its copy.
+        partner that has confirmed a deletion leaves this list some months later. A removed partner is
+        listed until it has confirmed. One that was forgotten is not listed, and may still have its copy.
       x-permission: entries.write
       x-audit: read
       parameters:
@@ -3055,9 +3055,9 @@ paths:
       description: |
         Reads a list of wanted persons or of reported documents as `vigie import file` and
         `vigie document import` do. The format is detected from the content: xlsx, xls, ods, docx, CSV or
-        text in any usual encoding, JSON lines, the UN's consolidated list (XML), FollowTheMoney, or
-        ANSI/NIST-ITL. The file has at most 32 MiB and 200,000 rows (413 `list_too_large`); an unreadable
-        file gives 422 `list_unreadable`.
+        text in UTF-8, Windows-1252 or UTF-16 with a byte order mark, JSON lines, the UN's consolidated list
+        (XML), FollowTheMoney, or ANSI/NIST-ITL. The file has at most 32 MiB and 200,000 rows
+        (413 `list_too_large`); an unreadable file gives 422 `list_unreadable`.
 
         Nothing is written or kept. Send the `lines` to `/v1/imports/{batch}/entries` or
         `/v1/documents/imports/{batch}`, first with `dry_run`. With a `question` there are no lines:
@@ -8464,7 +8464,7 @@ components:
         must_change: {type: boolean}
         provider: {type: string, description: 'The identity provider that the account comes from and that says what it is; absent for one that was made here.'}
         created_at: {type: string, format: date-time}
-        stopped: {type: boolean, description: 'In the list of accounts: the node that answers has banned the account from browsing. Each node counts by itself.'}
+        stopped: {type: boolean, description: 'In the list of accounts: the node that answers has banned the account from browsing, by the counts of all linked members.'}
         last_sign_in_at: {type: string, format: date-time, description: 'Absent if there was none since feature level 11.'}
         stop_lifted_at: {type: string, format: date-time, description: 'When an administrator last lifted a browsing ban.'}
         edge_post: {type: string, description: 'The edge post that gets this account, and at which it signs in without a link.'}

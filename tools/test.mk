@@ -22,7 +22,7 @@ $(RELEASES:%=var/bench/vigie-%): var/bench/vigie-%: | deps
 	git archive $* | tar -x -C $@.src
 	@# Early releases link against libraries that this tree no longer needs.
 	$(MAKE) --no-print-directory -C $@.src deps
-	@# bench-thin-link drives the last release's console.
+	@# A browser test keeps the last release's console open across an upgrade.
 	$(if $(filter $*,$(lastword $(RELEASES))),$(MAKE) --no-print-directory -C $@.src console)
 	@# Go no longer takes the linker script that stood for this library.
 	ln -sf $$(g++ -print-file-name=libopenblas.so) $@.src/matcher/face/dlib/libcblas.so
@@ -160,7 +160,7 @@ lint-go: deps $(CONSOLE)
 lint-console: $(CONSOLE)
 	cd $(WEB) && npm run --silent lint && npm run --silent check
 
-# Takes the pictures of the manual from the demo, with faces blurred.
+# Takes the pictures of the manual from the demo, with drawn portraits.
 screenshots: build models demo-faces
 	@rm -rf var/pictures && mkdir -p var/pictures
 	VIGIE_SHOTS=$(CURDIR)/var/pictures node --test $(WEB)/test/pictures.test.js
