@@ -10795,7 +10795,7 @@ type User struct {
 	// StopLiftedAt When an administrator last lifted a browsing ban.
 	StopLiftedAt time.Time `json:"stop_lifted_at,omitempty,omitzero"`
 
-	// Stopped In the list of accounts: the node that answers has banned the account from browsing. Each node counts by itself.
+	// Stopped In the list of accounts: the node that answers has banned the account from browsing, by the counts of all linked members.
 	Stopped bool `json:"stopped,omitempty,omitzero"`
 
 	// Unconfirmed A restore has brought the account back, and it opens nothing here until it is confirmed.
@@ -14299,8 +14299,8 @@ type ClientInterface interface {
 	// not yet confirmed deleting its copy. It was told to delete the copy, or will be told at its next
 	// contact. A partner signs a confirmation every ten minutes (`signed_at`). In between, it confirms
 	// without a signature to the node that it contacts, so that node may know more than the others. A
-	// partner that has confirmed a deletion leaves this list some months later. A former partner is not
-	// listed, and may still have its copy.
+	// partner that has confirmed a deletion leaves this list some months later. A removed partner is
+	// listed until it has confirmed. One that was forgotten is not listed, and may still have its copy.
 	//
 	// Corresponds with GET /v1/entries/{entry}/holders (the `ListEntryHolders` operationId).
 	ListEntryHolders(ctx context.Context, entry EntryId, params *ListEntryHoldersParams, reqEditors ...RequestEditorFn) (*http.Response, error)
@@ -14638,9 +14638,9 @@ type ClientInterface interface {
 	//
 	// Reads a list of wanted persons or of reported documents as `vigie import file` and
 	// `vigie document import` do. The format is detected from the content: xlsx, xls, ods, docx, CSV or
-	// text in any usual encoding, JSON lines, the UN's consolidated list (XML), FollowTheMoney, or
-	// ANSI/NIST-ITL. The file has at most 32 MiB and 200,000 rows (413 `list_too_large`); an unreadable
-	// file gives 422 `list_unreadable`.
+	// text in UTF-8, Windows-1252 or UTF-16 with a byte order mark, JSON lines, the UN's consolidated list
+	// (XML), FollowTheMoney, or ANSI/NIST-ITL. The file has at most 32 MiB and 200,000 rows
+	// (413 `list_too_large`); an unreadable file gives 422 `list_unreadable`.
 	//
 	// Nothing is written or kept. Send the `lines` to `/v1/imports/{batch}/entries` or
 	// `/v1/documents/imports/{batch}`, first with `dry_run`. With a `question` there are no lines:
@@ -14656,9 +14656,9 @@ type ClientInterface interface {
 	//
 	// Reads a list of wanted persons or of reported documents as `vigie import file` and
 	// `vigie document import` do. The format is detected from the content: xlsx, xls, ods, docx, CSV or
-	// text in any usual encoding, JSON lines, the UN's consolidated list (XML), FollowTheMoney, or
-	// ANSI/NIST-ITL. The file has at most 32 MiB and 200,000 rows (413 `list_too_large`); an unreadable
-	// file gives 422 `list_unreadable`.
+	// text in UTF-8, Windows-1252 or UTF-16 with a byte order mark, JSON lines, the UN's consolidated list
+	// (XML), FollowTheMoney, or ANSI/NIST-ITL. The file has at most 32 MiB and 200,000 rows
+	// (413 `list_too_large`); an unreadable file gives 422 `list_unreadable`.
 	//
 	// Nothing is written or kept. Send the `lines` to `/v1/imports/{batch}/entries` or
 	// `/v1/documents/imports/{batch}`, first with `dry_run`. With a `question` there are no lines:
@@ -19139,8 +19139,8 @@ func (c *Raw) RepairFace(ctx context.Context, entry EntryId, face FaceId, body R
 // not yet confirmed deleting its copy. It was told to delete the copy, or will be told at its next
 // contact. A partner signs a confirmation every ten minutes (`signed_at`). In between, it confirms
 // without a signature to the node that it contacts, so that node may know more than the others. A
-// partner that has confirmed a deletion leaves this list some months later. A former partner is not
-// listed, and may still have its copy.
+// partner that has confirmed a deletion leaves this list some months later. A removed partner is
+// listed until it has confirmed. One that was forgotten is not listed, and may still have its copy.
 //
 // Corresponds with GET /v1/entries/{entry}/holders (the `ListEntryHolders` operationId).
 func (c *Raw) ListEntryHolders(ctx context.Context, entry EntryId, params *ListEntryHoldersParams, reqEditors ...RequestEditorFn) (*http.Response, error) {
@@ -19728,9 +19728,9 @@ func (c *Raw) ListMyImports(ctx context.Context, reqEditors ...RequestEditorFn) 
 //
 // Reads a list of wanted persons or of reported documents as `vigie import file` and
 // `vigie document import` do. The format is detected from the content: xlsx, xls, ods, docx, CSV or
-// text in any usual encoding, JSON lines, the UN's consolidated list (XML), FollowTheMoney, or
-// ANSI/NIST-ITL. The file has at most 32 MiB and 200,000 rows (413 `list_too_large`); an unreadable
-// file gives 422 `list_unreadable`.
+// text in UTF-8, Windows-1252 or UTF-16 with a byte order mark, JSON lines, the UN's consolidated list
+// (XML), FollowTheMoney, or ANSI/NIST-ITL. The file has at most 32 MiB and 200,000 rows
+// (413 `list_too_large`); an unreadable file gives 422 `list_unreadable`.
 //
 // Nothing is written or kept. Send the `lines` to `/v1/imports/{batch}/entries` or
 // `/v1/documents/imports/{batch}`, first with `dry_run`. With a `question` there are no lines:
@@ -19756,9 +19756,9 @@ func (c *Raw) ReadListWithBody(ctx context.Context, contentType string, body io.
 //
 // Reads a list of wanted persons or of reported documents as `vigie import file` and
 // `vigie document import` do. The format is detected from the content: xlsx, xls, ods, docx, CSV or
-// text in any usual encoding, JSON lines, the UN's consolidated list (XML), FollowTheMoney, or
-// ANSI/NIST-ITL. The file has at most 32 MiB and 200,000 rows (413 `list_too_large`); an unreadable
-// file gives 422 `list_unreadable`.
+// text in UTF-8, Windows-1252 or UTF-16 with a byte order mark, JSON lines, the UN's consolidated list
+// (XML), FollowTheMoney, or ANSI/NIST-ITL. The file has at most 32 MiB and 200,000 rows
+// (413 `list_too_large`); an unreadable file gives 422 `list_unreadable`.
 //
 // Nothing is written or kept. Send the `lines` to `/v1/imports/{batch}/entries` or
 // `/v1/documents/imports/{batch}`, first with `dry_run`. With a `question` there are no lines:
