@@ -27,7 +27,7 @@ has lost its latest changes, the file can bring them back
 ('vigie partner export --lost-after').
 
 It is safe to skip a file, or to import one twice. A file that is older than the stored list
-is refused. For a partner on release 1.2.0 or older, the error says which file to ask for.`,
+is refused. If a file does not fit the stored list, the error says which one to ask for.`,
 		Example: "  vigie partner import /media/usb/MLI-2026-12-18.feed",
 		Args:    cli.ExactArgs(1, "one file"),
 		RunE: func(cmd *cobra.Command, args []string) error {

@@ -20,8 +20,9 @@ import (
 
 const resetPasswordLong = `Use this command when no other administrator can run 'vigie user renew' for you. Run it on
 the machine of a running node or edge post: access to its data folder and keys takes the
-place of a sign-in. A majority of the voters must run. An edge post has its own accounts,
-and needs no link.
+place of a sign-in. A majority of the voters must run. An edge post needs no link, but
+resets only its local accounts: for the staff that its home keeps, run 'vigie user renew'
+at home.
 
 It prints a one-time password and ends the account's sessions. The reset goes into the audit
 log, and opens an incident that 'vigie status' and the console show. Another administrator
