@@ -65,7 +65,7 @@ func connect(n *node.Node, opt *Options, validator *request.Validator) (*request
 
 	h := &handlers{}
 	if h.accountHandler, err = account.New(account.Config{
-		Env: env, Access: filter, Budget: budget, Audit: recorder, PasswordSlots: opt.PasswordSlots, Offices: offices,
+		Env: env, Access: filter, Budget: budget, Audit: recorder, PasswordSlots: passwordSlots, Offices: offices,
 	}); err != nil {
 		return nil, nil, err
 	}
@@ -125,9 +125,9 @@ func newEnv(n *node.Node, opt *Options) (*request.Env, error) {
 	}
 	return &request.Env{
 		Node: n, Logger: n.Log, Metrics: metrics, Now: n.Cluster.Now, Post: n.NamePost(),
-		ReadTimeout: opt.ReadPatience, WriteTimeout: opt.WritePatience, AnswerTimeout: opt.AnswerTimeout,
+		ReadTimeout: opt.ReadPatience, WriteTimeout: writePatience, AnswerTimeout: answerTimeout,
 		Scheduler: request.NewScheduler(metrics, request.SchedulerLimits{
-			MaxMatches: opt.MaxMatches, PasswordSlots: opt.PasswordSlots, Timeout: opt.MatchPatience,
+			MaxMatches: opt.MaxMatches, PasswordSlots: passwordSlots, Timeout: opt.MatchPatience,
 			PhotoWorkers: cmp.Or(n.Config.Faces.Workers, runtime.GOMAXPROCS(0)), PhotoQueue: cmp.Or(n.Config.Faces.MaxQueue, 32),
 		}),
 	}, nil

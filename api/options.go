@@ -11,6 +11,16 @@ import (
 	"vigie/node"
 )
 
+const (
+	// passwordSlots is how many password checks run at once. People who are signed in already have one more to themselves.
+	passwordSlots = 2
+	// writePatience bounds a write. Then 503 outcome_unknown.
+	writePatience = 15 * time.Second
+	// answerTimeout bounds the time from the end of the header to the end of the answer, idleTimeout a kept connection.
+	answerTimeout, idleTimeout = 120 * time.Second, 120 * time.Second
+	maxHeaderBytes             = 16 << 10
+)
+
 // Options tune what the node's configuration does not. The zero value is usable: every field that is zero takes the default named at it.
 type Options struct {
 	// Contract is what ReadContract began; default: New reads it.
@@ -28,10 +38,6 @@ type Options struct {
 	// either; default: the node's detector.
 	FacesSpent func(login string) bool
 
-	// PasswordSlots is how many password checks run at once; default 2. People who are
-	// signed in already have one more to themselves.
-	PasswordSlots int
-
 	// MaxMatches is how many searches by papers, and how many by templates, one account may have running or next in line; default 16
 	// per core. MatchPatience is how long further work waits for such a place, default 2 s, and photos five times that. Then 503.
 	MaxMatches    int
@@ -42,20 +48,14 @@ type Options struct {
 	// ReadPatience bounds the wait of a read for min_index or for the leader;
 	// default 5 s. Then 503.
 	ReadPatience time.Duration
-	// WritePatience bounds a write; default 15 s. Then 503 outcome_unknown.
-	WritePatience time.Duration
 
 	// StreamLife is how long a stream of changes lasts before the client has to come
 	// again, which checks anew who it is; default 1 min.
 	StreamLife time.Duration
 
 	// HeaderTimeout bounds the reading of a request's header, default 5 s;
-	// BodyTimeout of the whole request, default 60 s (a photo over a bad link);
-	// AnswerTimeout from the end of the header to the end of the answer, default
-	// 120 s; IdleTimeout a kept connection, default 120 s.
-	HeaderTimeout, BodyTimeout, AnswerTimeout, IdleTimeout time.Duration
-	// MaxHeaderBytes caps the header; default 16 KiB.
-	MaxHeaderBytes int
+	// BodyTimeout of the whole request, default 60 s (a photo over a bad link).
+	HeaderTimeout, BodyTimeout time.Duration
 }
 
 func (o Options) withDefaults(n *node.Node) Options {
@@ -66,17 +66,12 @@ func (o Options) withDefaults(n *node.Node) Options {
 	if o.Spent == nil {
 		o.Spent = n.Detector.Spent
 	}
-	o.PasswordSlots = cmp.Or(o.PasswordSlots, 2)
 	o.MaxMatches = cmp.Or(o.MaxMatches, 16*runtime.GOMAXPROCS(0))
 	o.MatchPatience = cmp.Or(o.MatchPatience, 2*time.Second)
 	o.MaxUploadBytes = cmp.Or(o.MaxUploadBytes, 64<<20)
 	o.ReadPatience = cmp.Or(o.ReadPatience, 5*time.Second)
-	o.WritePatience = cmp.Or(o.WritePatience, 15*time.Second)
 	o.StreamLife = cmp.Or(o.StreamLife, time.Minute)
 	o.HeaderTimeout = cmp.Or(o.HeaderTimeout, 5*time.Second)
 	o.BodyTimeout = cmp.Or(o.BodyTimeout, 60*time.Second)
-	o.AnswerTimeout = cmp.Or(o.AnswerTimeout, 120*time.Second)
-	o.IdleTimeout = cmp.Or(o.IdleTimeout, 120*time.Second)
-	o.MaxHeaderBytes = cmp.Or(o.MaxHeaderBytes, 16<<10)
 	return o
 }

@@ -230,6 +230,6 @@ func TestDisclosures(t *testing.T) {
 func disclose(e *watchlist.Entry, group sharing.Groups) registry.DisclosedPart {
 	salts := mustRead(feed.NewSalts(mustRead(feedserve.NewFeedID(testOwner, "MLI")), 1, feedtest.Secret("salts")))
 	published := mustRead(feed.PublishEntry(salts, e, sharing.View{Groups: sharing.Core}, 1, 2))
-	part := mustRead(feed.Disclose(salts, published.Leaf, e, group))
+	part := mustRead(published.Keep().Disclose(e, group))
 	return registry.DisclosedPart{Group: group, Disclosure: mustRead(command.Marshal(part)), At: 2}
 }

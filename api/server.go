@@ -115,10 +115,10 @@ func (s *Server) httpServer() *http.Server {
 		Handler:           s.handler,
 		ReadHeaderTimeout: s.opt.HeaderTimeout,
 		ReadTimeout:       s.opt.BodyTimeout,
-		WriteTimeout:      s.opt.AnswerTimeout,
-		IdleTimeout:       s.opt.IdleTimeout,
+		WriteTimeout:      answerTimeout,
+		IdleTimeout:       idleTimeout,
 		ConnState:         feedserve.NoteIdle,
-		MaxHeaderBytes:    s.opt.MaxHeaderBytes,
+		MaxHeaderBytes:    maxHeaderBytes,
 		ErrorLog:          slog.NewLogLogger(s.node.Log.Handler(), slog.LevelDebug),
 	}
 	if s.opt.TLS != nil {

@@ -11,6 +11,7 @@ import (
 	"github.com/labstack/echo/v4"
 
 	"vigie/api/internal/request"
+	"vigie/internal/wrap"
 )
 
 //go:generate sh -c "cd gen && go tool -modfile=../../tools/go.mod oapi-codegen -config server.yaml ../openapi.yaml"
@@ -68,10 +69,7 @@ func loadRequests() (*requestRules, error) {
 // loadContract parses a contract. Tests alone check that it is a sound one: that takes as long as a third of the reading.
 func loadContract(text []byte) (*openapi3.T, error) {
 	doc, err := openapi3.NewLoader().LoadFromData(text)
-	if err != nil {
-		return nil, fmt.Errorf("read the API contract: %w", err)
-	}
-	return doc, nil
+	return doc, wrap.Error(err, "read the API contract")
 }
 
 func encodeContract() ([]byte, error) {

@@ -28,10 +28,9 @@ func (h *handlers) addTaskSources(list *upkeep.Tasks, offices *access.Offices) {
 		if err != nil {
 			return nil, err
 		}
-		for _, flag := range known.ListFlags() {
-			tasks = append(tasks, makeAccountTask("service", flag.Name, readAdvice(flag.Advice)))
-		}
-		return tasks, nil
+		return watchlist.Map(known.ListFlags(), func(flag client.OfficeWarning) upkeep.Task {
+			return makeAccountTask("service", flag.Name, readAdvice(flag.Advice))
+		}), nil
 	})
 	list.Add(func() (tasks []upkeep.Task, _ error) {
 		warnings, err := h.ListAccessWarnings(watchlist.Principal{Role: watchlist.RoleAdministrator})

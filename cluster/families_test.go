@@ -20,8 +20,7 @@ func TestFamiliesBySnapshot(t *testing.T) {
 	c := newClusterWith(t, 1, func(cfg *cluster.Config) {
 		cfg.SnapshotThreshold, cfg.TrailingLogs, cfg.SnapshotInterval = 20, 5, 20*time.Millisecond
 	}, func(n *testNode) []fsm.Index {
-		x, err := name.New()
-		must(t, err)
+		x := name.New()
 		t.Cleanup(func() {
 			if err := x.Close(); err != nil {
 				t.Error(err)

@@ -20,6 +20,7 @@ import (
 	"vigie/cluster/store/datadir"
 	"vigie/cluster/store/seal"
 	"vigie/internal/durable"
+	"vigie/internal/wrap"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 )
@@ -200,8 +201,6 @@ func acceptJoin(id *datadir.Identity, token pki.Token, got member.JoinReply) err
 	if id.ClusterKey, err = seal.Parse(got.ClusterKey); err != nil {
 		return fmt.Errorf("the cluster sent a damaged key: %w", err)
 	}
-	if _, err := id.Authority(); err != nil {
-		return fmt.Errorf("the cluster sent a key that does not fit: %w", err)
-	}
-	return nil
+	_, err = id.Authority()
+	return wrap.Error(err, "the cluster sent a key that does not fit")
 }

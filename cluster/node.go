@@ -1,6 +1,7 @@
 package cluster
 
 import (
+	"cmp"
 	"context"
 	"crypto/x509"
 	"errors"
@@ -202,9 +203,7 @@ func openDir(n *Node) (*datadir.Identity, error) {
 	if err != nil {
 		return nil, datadir.ExplainFailure(n.Dir, err)
 	}
-	if n.Config.Name != "" {
-		id.Name = n.Config.Name
-	}
+	id.Name = cmp.Or(n.Config.Name, id.Name)
 	if n.Config.NodeKey != nil {
 		n.Config.NodeKey.Become(id.NodeKey)
 		id.NodeKey = n.Config.NodeKey

@@ -160,10 +160,5 @@ func (q *query) lacksOneParent(c *scored) bool {
 
 // birthPlaceOf gives an entry's first place of birth, or "".
 func birthPlaceOf(e *watchlist.Entry) string {
-	for _, b := range e.Births {
-		if !names.IsPlaceholder(b.Place) {
-			return b.Place
-		}
-	}
-	return ""
+	return watchlist.FindOrZero(e.Births, func(b watchlist.Birth) bool { return !names.IsPlaceholder(b.Place) }).Place
 }

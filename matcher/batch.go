@@ -53,10 +53,7 @@ func (q *query) preload(ids []watchlist.EntryID) {
 
 // readClearances gives the clearances on each candidate's entry.
 func readClearances(from Clearances, list []*scored) (known [][]watchlist.Clearance, err error) {
-	ids := make([]watchlist.EntryID, len(list))
-	for i, c := range list {
-		ids[i] = c.Entry.ID
-	}
+	ids := watchlist.Map(list, func(c *scored) watchlist.EntryID { return c.Entry.ID })
 	if batch, ok := from.(batchClearances); ok {
 		return batch.ReadClearances(ids)
 	}

@@ -29,9 +29,7 @@ func newDesk(t *testing.T, change ...func(*Config)) *desk {
 	t.Helper()
 	d := &desk{world: newWorld(), t: t, numbers: document.New(), biographics: biographic.New()}
 	var err error
-	if d.names, err = name.New(); err != nil {
-		t.Fatal(err)
-	}
+	d.names = name.New()
 	t.Cleanup(func() { _ = d.names.Close() })
 	c := d.config()
 	c.Names, c.Documents, c.Biographics, c.BaseRate = d.names, d.numbers, d.biographics, 1e-4

@@ -1,6 +1,7 @@
 package matcher
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"iter"
@@ -40,10 +41,7 @@ func (m *Matcher) asParts(e *watchlist.Entry) *watchlist.Entry {
 		}
 		out.Faces[i].Model, out.Faces[i].Template = first, watchlist.EncodeTemplate(part)
 	}
-	if out == nil {
-		return e
-	}
-	return out
+	return cmp.Or(out, e)
 }
 
 // searchParts adds to best the entries with photos that both encoders have seen, by

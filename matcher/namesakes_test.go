@@ -26,10 +26,7 @@ func namesakes(t testing.TB, n int) (*Matcher, watchlist.Probe) {
 			}
 		}
 	}
-	x, err := name.New()
-	if err != nil {
-		t.Fatal(err)
-	}
+	x := name.New()
 	t.Cleanup(func() { _ = x.Close() })
 	if err := x.Rebuild(list, 1); err != nil {
 		t.Fatal(err)

@@ -29,12 +29,7 @@ const (
 
 // findLine gives the line of a kind, or the zero value.
 func findLine(evidence []watchlist.Evidence, kind watchlist.EvidenceKind) watchlist.Evidence {
-	for i := range evidence {
-		if evidence[i].Kind == kind {
-			return evidence[i]
-		}
-	}
-	return watchlist.Evidence{}
+	return watchlist.FindOrZero(evidence, func(ev watchlist.Evidence) bool { return ev.Kind == kind })
 }
 
 // looksLikeSibling reports whether given names and dates of birth differ as those of two brothers do. Two children of
@@ -82,12 +77,7 @@ func excessOfName(evidence []watchlist.Evidence) float64 {
 }
 
 func countAgreeingWords(name watchlist.Evidence) (words int) {
-	for _, pair := range name.Pairs {
-		if pair.LLR > 0 {
-			words++
-		}
-	}
-	return words
+	return watchlist.Count(name.Pairs, func(pair watchlist.TokenPair) bool { return pair.LLR > 0 })
 }
 
 // excessOfFamily gives what parents and place of birth say that tells nobody apart: all of it for somebody who looks like

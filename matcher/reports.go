@@ -7,6 +7,7 @@ import (
 	"slices"
 	"time"
 
+	"vigie/internal/wrap"
 	"vigie/watchlist"
 )
 
@@ -35,7 +36,7 @@ func (q *query) findReports(ctx context.Context) error {
 	start := time.Now()
 	found, err := q.m.c.ReportIndex.Reports(ctx, docs)
 	if err != nil {
-		return wrap("reported documents", err)
+		return wrap.Error(err, "reported documents")
 	}
 	now := q.m.c.Clock()
 	for _, f := range found {

@@ -8,6 +8,7 @@ import (
 	"strconv"
 	"strings"
 
+	"vigie/internal/wrap"
 	"vigie/watchlist"
 )
 
@@ -193,7 +194,7 @@ func (q *query) compareEntries(ctx context.Context, entries []*watchlist.Entry, 
 func (q *query) sampleError(i int, err error) error {
 	var fe *watchlist.FaceError
 	if !errors.As(err, &fe) {
-		return wrap("face search", err)
+		return wrap.Error(err, "face search")
 	}
 	ptr := fmt.Sprintf("/photos/%d", i)
 	if n := len(q.probe.Photos); i >= n {

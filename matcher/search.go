@@ -10,6 +10,7 @@ import (
 
 	"golang.org/x/sync/errgroup"
 
+	"vigie/internal/wrap"
 	"vigie/watchlist"
 	"vigie/watchlist/names"
 )
@@ -136,7 +137,7 @@ func (q *query) searchNames(ctx context.Context) (more bool, err error) {
 		q.table = q.m.c.NameTable()
 		q.found.names, more, err = q.m.c.Names.Alike(ctx, q.probe.Names, least)
 		if err != nil || q.m.c.NameTable() == q.table || try == tableTries {
-			return more, wrap("name search", err)
+			return more, wrap.Error(err, "name search")
 		}
 	}
 }
@@ -160,14 +161,7 @@ func (q *query) searchDocuments(ctx context.Context) (more bool, err error) {
 		found = found[:documentDepth]
 	}
 	q.found.documents = found
-	return more, wrap("document search", err)
-}
-
-func wrap(part string, err error) error {
-	if err == nil {
-		return nil
-	}
-	return fmt.Errorf("%s: %w", part, err)
+	return more, wrap.Error(err, "document search")
 }
 
 // loader reads each entry of a query at most once (or nearly so, when two

@@ -16,10 +16,7 @@ const unsettled = 1.0
 // can; a full date tells some thirty times more than a year. Nationality and sex
 // are not asked for, since they tell little.
 func (q *query) settles(e *watchlist.Entry, evidence []watchlist.Evidence) []watchlist.Settle {
-	by := map[watchlist.EvidenceKind]watchlist.Evidence{}
-	for _, ev := range evidence {
-		by[ev.Kind] = ev
-	}
+	by := watchlist.IndexBy(evidence, func(ev watchlist.Evidence) watchlist.EvidenceKind { return ev.Kind })
 	face, faced := by[watchlist.EvidenceFace]
 	comparable := slices.ContainsFunc(e.Faces, q.m.comparable)
 	mine, theirs := precision(q.probe.Birth), bestPrecision(e)

@@ -73,10 +73,7 @@ func spacesOf(c *Config) []space {
 
 // size is the number of templates that a probe is compared with in some spaces.
 func size(spaces []space) (n int) {
-	for _, s := range spaces {
-		n += s.gallery.Size()
-	}
-	return n
+	return watchlist.Sum(spaces, func(s space) int { return s.gallery.Size() })
 }
 
 // points gives the operating point of each space: both have the false match rate

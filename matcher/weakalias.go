@@ -53,9 +53,7 @@ func completeAlias(alias watchlist.Name, all []watchlist.Name) (out []watchlist.
 			if !slices.Contains(own, word.Raw) {
 				name.Full = cmp.Or(word.Source, word.Text) + " " + alias.Full
 			}
-			if !slices.Contains(out, name) {
-				out = append(out, name)
-			}
+			out = watchlist.AppendMissing(out, name)
 		}
 	}
 	return out

@@ -1,16 +1,17 @@
 package models
 
 import (
-	"crypto/sha256"
 	"encoding/base64"
 	"encoding/binary"
-	"encoding/hex"
 	"encoding/json"
 	"errors"
 	"fmt"
 	"io"
 	"math"
 	"slices"
+
+	"vigie/internal/wrap"
+	"vigie/watchlist"
 )
 
 // The identity of a calibration file. A binary refuses a format version that it
@@ -197,8 +198,7 @@ func (d CalibrationData) digest() (string, error) {
 	if err != nil {
 		return "", fmt.Errorf("calibration: %w", err)
 	}
-	sum := sha256.Sum256(b)
-	return "c" + hex.EncodeToString(sum[:6]), nil
+	return "c" + watchlist.Digest(b)[:12], nil
 }
 
 // Write writes the calibration file; equal data give equal bytes.
@@ -207,10 +207,8 @@ func (d CalibrationData) Write(w io.Writer) error {
 	if err != nil {
 		return fmt.Errorf("write calibration: %w", err)
 	}
-	if _, err := w.Write(append(b, '\n')); err != nil {
-		return fmt.Errorf("write calibration: %w", err)
-	}
-	return nil
+	_, err = w.Write(append(b, '\n'))
+	return wrap.Error(err, "write calibration")
 }
 
 func (d *CalibrationData) check() error {

@@ -5,6 +5,8 @@ import (
 	"os"
 	"path/filepath"
 	"testing"
+
+	"vigie/watchlist"
 )
 
 func TestPackedModelIsCheckedUnpacked(t *testing.T) {
@@ -15,7 +17,7 @@ func TestPackedModelIsCheckedUnpacked(t *testing.T) {
 	}
 	for expected, isRight := range map[string]bool{"model": true, "other": false} {
 		to := t.TempDir()
-		f := File{Name: "a.dat", Size: 5, SHA256: digestOf([]byte(expected))}
+		f := File{Name: "a.dat", Size: 5, SHA256: watchlist.Digest([]byte(expected))}
 		err := installFromSource(f, FolderSource(from).openPackedOrPlain, to)
 		written, _ := os.ReadFile(filepath.Join(to, f.Name))
 		if (err == nil) != isRight || (string(written) == "model") != isRight {

@@ -9,6 +9,8 @@ import (
 	"sync"
 	"sync/atomic"
 	"time"
+
+	"vigie/internal/wait"
 )
 
 const (
@@ -64,10 +66,8 @@ func watchBody(body io.ReadCloser, report func(received int64), abort func(error
 	w.watching.Go(func() {
 		movedTo, movedAt := int64(0), time.Now()
 		for time.Since(movedAt) < stallTimeout {
-			select {
-			case <-open.Done():
+			if !wait.Until(open, time.After(progressEvery)) {
 				return
-			case <-time.After(progressEvery):
 			}
 			received := w.received.Load()
 			report(received)

@@ -9,6 +9,8 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
+
+	"vigie/internal/wrap"
 )
 
 //go:embed recipes/*.json
@@ -39,10 +41,7 @@ func BuiltinCalibration(model string) (*Calibration, error) {
 		}
 		defer f.Close()
 		c, err := LoadCalibration(f)
-		if err != nil {
-			return nil, fmt.Errorf("built-in calibration of %s: %w", names[i], err)
-		}
-		return c, nil
+		return c, wrap.Errorf(err, "built-in calibration of %s", names[i])
 	}
 	return nil, fmt.Errorf("no calibration is built in for templates of %s", model)
 }
@@ -81,10 +80,7 @@ func OpenRecipe(name string) (Recipe, error) {
 		}
 		defer f.Close()
 		r, err := ParseRecipe(f)
-		if err != nil {
-			return Recipe{}, fmt.Errorf("built-in recipe %s: %w", name, err)
-		}
-		return r, nil
+		return r, wrap.Errorf(err, "built-in recipe %s", name)
 	}
 	f, err := os.Open(name)
 	if err != nil {
@@ -92,10 +88,7 @@ func OpenRecipe(name string) (Recipe, error) {
 	}
 	defer f.Close()
 	r, err := ParseRecipe(f)
-	if err != nil {
-		return Recipe{}, fmt.Errorf("%s: %w", name, err)
-	}
-	return r, nil
+	return r, wrap.Error(err, name)
 }
 
 // Library is a build of the ONNX Runtime that this project has measured with.
@@ -164,8 +157,5 @@ func InstallFile(f File, src, dir string) error {
 	if p := VerifyFile(f, src, "the recipe's file.size and file.sha256 say which file it must be"); p != nil {
 		return errors.New(p.Detail)
 	}
-	if err := copyFile(f, src, dst); err != nil {
-		return fmt.Errorf("install %s: %w", f.Name, err)
-	}
-	return nil
+	return wrap.Errorf(copyFile(f, src, dst), "install %s", f.Name)
 }

@@ -1,8 +1,6 @@
 package models
 
 import (
-	"crypto/sha256"
-	"encoding/hex"
 	"errors"
 	"fmt"
 	"io"
@@ -11,6 +9,8 @@ import (
 	"path/filepath"
 
 	"vigie/internal/durable"
+	"vigie/internal/wrap"
+	"vigie/watchlist"
 )
 
 // RecommendedRecipe names the built-in recipe of the second encoder that a new node uses when it is installed.
@@ -69,7 +69,7 @@ func InstallOriginal(r Recipe, from Source, dir string) error {
 	if err != nil {
 		return fmt.Errorf("convert %s: %w", r.Original.Graph.Name, err)
 	}
-	if sum := digestOf(model); sum != r.File.SHA256 || int64(len(model)) != r.File.Size {
+	if sum := watchlist.Digest(model); sum != r.File.SHA256 || int64(len(model)) != r.File.Size {
 		return fmt.Errorf("the converted model has %d bytes and SHA-256 %s, not the recipe's file.size and file.sha256", len(model), sum)
 	}
 	return writeModel(dir, r.File.Name, model)
@@ -88,10 +88,7 @@ func writeModel(dir, name string, model []byte) error {
 	if err := os.MkdirAll(dir, 0o755); err != nil {
 		return fmt.Errorf("install %s: %w", name, err)
 	}
-	if err := durable.WriteFile(filepath.Join(dir, name), model, 0o644); err != nil {
-		return fmt.Errorf("install %s: %w", name, err)
-	}
-	return nil
+	return wrap.Errorf(durable.WriteFile(filepath.Join(dir, name), model, 0o644), "install %s", name)
 }
 
 // read returns the file's content if it has the right size and digest. It reads at most one byte beyond that size.
@@ -110,13 +107,8 @@ func (f OriginalFile) read(from Source) ([]byte, error) {
 	case int64(len(b)) < f.Size:
 		return nil, fmt.Errorf("%s has %d bytes instead of %d", place, len(b), f.Size)
 	}
-	if sum := digestOf(b); sum != f.SHA256 {
+	if sum := watchlist.Digest(b); sum != f.SHA256 {
 		return nil, fmt.Errorf("%s has SHA-256 %s instead of %s", place, sum, f.SHA256)
 	}
 	return b, nil
-}
-
-func digestOf(b []byte) string {
-	sum := sha256.Sum256(b)
-	return hex.EncodeToString(sum[:])
 }

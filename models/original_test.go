@@ -11,6 +11,7 @@ import (
 	"testing"
 
 	"vigie/internal/testkit"
+	"vigie/watchlist"
 )
 
 // specimenOriginal returns a recipe that is converted from a small network, and the files of that network.
@@ -25,9 +26,9 @@ func specimenOriginal(t *testing.T) (r Recipe, graph, weights []byte) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	r.File = File{Name: "m.onnx", Size: int64(len(model)), SHA256: digestOf(model)}
-	r.Original.Graph = OriginalFile{"m.xml", int64(len(graph)), digestOf(graph)}
-	r.Original.Weights = OriginalFile{"m.bin", int64(len(weights)), digestOf(weights)}
+	r.File = File{Name: "m.onnx", Size: int64(len(model)), SHA256: watchlist.Digest(model)}
+	r.Original.Graph = OriginalFile{"m.xml", int64(len(graph)), watchlist.Digest(graph)}
+	r.Original.Weights = OriginalFile{"m.bin", int64(len(weights)), watchlist.Digest(weights)}
 	return r, graph, weights
 }
 

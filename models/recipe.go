@@ -252,7 +252,7 @@ const DerivedVersion = "/*"
 // Fingerprint is a short digest of all that the recipe's templates depend on. Stored templates carry it, so it must never change.
 func (r Recipe) Fingerprint() string {
 	in, a, out := r.Input, r.Alignment, r.Output
-	return digestOf(fmt.Appendln(nil,
+	return watchlist.Digest(fmt.Appendln(nil,
 		r.File.SHA256, in.Channels, in.Layout, in.Subtract, in.Divide, in.Pixels(),
 		a.LeftEye, a.RightEye, a.NoseBase, a.NoseTip, a.MouthLeft, a.MouthRight, out.Name, out.Dim, out.Normalise, r.Mirror,
 	))[:10]

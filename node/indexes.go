@@ -52,10 +52,7 @@ func (n *Node) openIndexes(context.Context) error {
 	}
 	n.onStop(func() error { return n.Galleries.Each((*search.Manager).Close) })
 
-	names, err := name.New()
-	if err != nil {
-		return fmt.Errorf("make the name index: %w", err)
-	}
+	names := name.New()
 	n.Names, n.names = names, persistNames(n.Config, n.key, names, n.Log)
 	n.onStop(n.names.Close)
 	if n.Texts, err = text.New(n.Log); err != nil {

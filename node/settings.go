@@ -67,10 +67,9 @@ func (n *Node) listOverruledTasks() (tasks []upkeep.Task, _ error) {
 }
 
 func (n *Node) listAwaitedTasks() (tasks []upkeep.Task, _ error) {
-	for _, m := range n.listAwaitedFiles() {
-		tasks = append(tasks, upkeep.NewTask(upkeep.Warning, "settings_awaited", m.Name, m.Name).At("nodes").For(account.ClusterManage))
-	}
-	return tasks, nil
+	return watchlist.Map(n.listAwaitedFiles(), func(m watchlist.Member) upkeep.Task {
+		return upkeep.NewTask(upkeep.Warning, "settings_awaited", m.Name, m.Name).At("nodes").For(account.ClusterManage)
+	}), nil
 }
 
 // PlanSettings checks a change of the cluster's settings, as config.InForce.PlanChange does. The caller proposes its command.

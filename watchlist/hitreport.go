@@ -1,8 +1,6 @@
 package watchlist
 
 import (
-	"crypto/sha256"
-	"encoding/hex"
 	"slices"
 	"strings"
 )
@@ -133,8 +131,7 @@ func (id AdjudicationID) In(c Country) AdjudicationID {
 // Pseudonym stands for an account towards one partner: the same each time, so that the
 // partner can ask back, and another for each partner. Accounts have random ids.
 func Pseudonym(account string, partner Country) string {
-	sum := sha256.Sum256([]byte("vigie/pseudonym/1\n" + string(partner) + "\n" + account))
-	return hex.EncodeToString(sum[:6])
+	return Digest([]byte("vigie/pseudonym/1\n" + string(partner) + "\n" + account))[:12]
 }
 
 // Validate lists what is wrong with what travels of a report.

@@ -1,6 +1,8 @@
 package watchlist
 
 import (
+	"crypto/sha256"
+	"encoding/hex"
 	"fmt"
 	"strings"
 )
@@ -107,4 +109,10 @@ type ValidationError []FieldError
 // Error implements error.
 func (v ValidationError) Error() string {
 	return strings.Join(Map(v, FieldError.Error), "; ")
+}
+
+// Digest returns the SHA-256 of data as 64 hexadecimal digits in lower case.
+func Digest(data []byte) string {
+	sum := sha256.Sum256(data)
+	return hex.EncodeToString(sum[:])
 }

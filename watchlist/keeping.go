@@ -7,15 +7,11 @@ import (
 	"vigie/watchlist/frozen"
 )
 
-// The notices that the owner of an entry gets before it ends, in days: four months and
-// fifteen days ahead, after SIS Regulation (EU) 2018/1862, Art. 39 (L14).
-const (
-	FirstNoticeDays = 122
-	LastNoticeDays  = 15
-)
+// FirstNoticeDays is how long before an entry ends its owner is first told: four months, after SIS Regulation (EU) 2018/1862, Art. 39.
+const FirstNoticeDays = 122
 
 // HorizonDays is how many days ahead an end or a review is due, for the console, the commands and the metrics alike. It includes
-// LastNoticeDays.
+// that article's last notice, fifteen days ahead.
 const HorizonDays = 30
 
 // The bounds of an extension. They are part of the replicated behaviour.

@@ -1,8 +1,6 @@
 package watchlist
 
 import (
-	"crypto/sha256"
-	"encoding/hex"
 	"fmt"
 	"slices"
 	"time"
@@ -130,8 +128,7 @@ func ReferralsVersion(list []Referral) string {
 		items[i] = fmt.Sprintf("{%s %s %t %s %t %t %s %d %d}",
 			r.ID, r.Entry, r.Document, r.Status, r.Awaits, r.Single, r.Measure, r.SearchedAt, r.ChangedAt)
 	}
-	sum := sha256.Sum256(fmt.Append(nil, items))
-	return hex.EncodeToString(sum[:8])
+	return Digest(fmt.Append(nil, items))[:16]
 }
 
 // DocumentNextStep is NextStep for a reported document.

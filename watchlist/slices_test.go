@@ -55,3 +55,30 @@ func TestFindAndLast(t *testing.T) {
 		t.Error("Last returns another element")
 	}
 }
+
+func TestTryMapStopsAtAnError(t *testing.T) {
+	if got, err := watchlist.TryMap([]string{"1", "2"}, strconv.Atoi); err != nil || !slices.Equal(got, []int{1, 2}) {
+		t.Errorf("TryMap = %v, %v", got, err)
+	}
+	if got, err := watchlist.TryMap([]string{"1", "x"}, strconv.Atoi); err == nil || got != nil {
+		t.Errorf("TryMap with a fault = %v, %v", got, err)
+	}
+}
+
+func TestFlatMapReturnsNilForNothing(t *testing.T) {
+	repeat := func(n int) []int { return slices.Repeat([]int{n}, n) }
+	if got := watchlist.FlatMap([]int{2, 0, 1}, repeat); !slices.Equal(got, []int{2, 2, 1}) || watchlist.FlatMap([]int{0}, repeat) != nil {
+		t.Errorf("FlatMap = %v", got)
+	}
+}
+
+func TestMapsAreMadeAndFilled(t *testing.T) {
+	m := map[string]int{"zero": 0}
+	makeSeven := func() int { return 7 }
+	if watchlist.GetOrMake(m, "zero", makeSeven) != 0 || watchlist.GetOrMake(m, "new", makeSeven) != 7 || m["new"] != 7 {
+		t.Errorf("the map is %v", m)
+	}
+	if watchlist.NewSet([]int(nil)) == nil || watchlist.IndexBy([]int{1, 4, 3, 2}, isEven)[true] != 2 {
+		t.Error("an empty set is nil, or an index keeps another element than the last")
+	}
+}

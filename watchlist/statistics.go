@@ -105,9 +105,6 @@ func (t *Tally) Add(o Tally) {
 	}
 }
 
-// Decided counts the candidates that are decided on.
-func (t *Tally) Decided() uint64 { return t.Confirmed + t.NotSamePerson + t.Inconclusive }
-
 // The rules by which counts are published, those of the UK's Higher Education Statistics
 // Agency for counts of persons: each is rounded to the nearest multiple of 5, so that 0, 1
 // and 2 are 0, and a quantile of 7 persons or fewer is left out. Sums are rounded by

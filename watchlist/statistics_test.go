@@ -38,3 +38,6 @@ func TestDiscreetAlertsAreNotCounted(t *testing.T) {
 		t.Errorf("its record: %+v", got)
 	}
 }
+
+// Decided counts the candidates that are decided on.
+func (t *Tally) Decided() uint64 { return t.Confirmed + t.NotSamePerson + t.Inconclusive }

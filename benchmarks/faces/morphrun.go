@@ -10,6 +10,7 @@ import (
 	"vigie/matcher"
 	"vigie/matcher/eval"
 	"vigie/models"
+	"vigie/watchlist"
 )
 
 // MorphReport is what a run found. Nothing in it is about one person.
@@ -108,7 +109,7 @@ func MeasureMorphs(ctx context.Context, encoder Encoder, finder Landmarks, cal *
 }
 
 func countBelow(scores []float64, limit float64) Count {
-	return Count{eval.Count(scores, func(s float64) bool { return s < limit }), len(scores)}
+	return Count{watchlist.Count(scores, func(s float64) bool { return s < limit }), len(scores)}
 }
 
 // limit is the least score whose likelihood ratio is not below matcher.DocumentUnlike, where the product says that a

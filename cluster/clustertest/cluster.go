@@ -22,6 +22,7 @@ import (
 	"sync/atomic"
 	"time"
 
+	"vigie/internal/wrap"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 )
@@ -250,10 +251,7 @@ func (c *Cluster) vigie(ctx context.Context, n *node, into any, args ...string) 
 	if into == nil {
 		return nil
 	}
-	if err := json.Unmarshal(out.Bytes(), into); err != nil {
-		return fmt.Errorf("vigie %s printed no JSON: %w", args[0], err)
-	}
-	return nil
+	return wrap.Errorf(json.Unmarshal(out.Bytes(), into), "vigie %s printed no JSON", args[0])
 }
 
 // Run runs a vigie command as the cluster's administrator, and decodes its JSON output unless into is nil.

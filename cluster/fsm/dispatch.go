@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"reflect"
 
+	"vigie/watchlist"
 	"vigie/watchlist/command"
 )
 
@@ -147,9 +148,5 @@ func onPointer[T command.Body](apply func(*step, *T) (command.Result, error)) ha
 }
 
 func indexHandlers(all ...handler) map[reflect.Type]handler {
-	byBody := map[reflect.Type]handler{}
-	for _, h := range all {
-		byBody[h.body] = h
-	}
-	return byBody
+	return watchlist.IndexBy(all, func(h handler) reflect.Type { return h.body })
 }

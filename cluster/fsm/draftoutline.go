@@ -15,9 +15,7 @@ func readOutline(v *registry.View) (registry.Outline, error) {
 	rules, errRules := registry.RuleChanges.List(v)
 	o.Rules = watchlist.RulesInForce(rules)
 	webhooks, errWebhooks := registry.Webhooks.List(v)
-	for _, w := range webhooks {
-		o.SetAside += len(w.SetAside)
-	}
+	o.SetAside = watchlist.Sum(webhooks, func(w watchlist.Webhook) int { return len(w.SetAside) })
 	keys, errKeys := registry.APIKeys.List(v)
 	o.APIKeys = slices.DeleteFunc(keys, func(k watchlist.APIKey) bool { return k.Revoked })
 	err := errors.Join(errPolicies, errRules, errWebhooks, errKeys, addPartners(&o, v), addMachines(&o, v), addKeys(&o, v))

@@ -67,10 +67,7 @@ func (s *step) headsSeen(c *command.HeadsSeen) (command.Result, error) {
 	if err != nil || kept.Removed != nil || kept.Feed == "" {
 		return refuseMissing(err)
 	}
-	h := registry.ReceivedHeads{}
-	if kept.Heads != nil {
-		h = *kept.Heads
-	}
+	h := watchlist.ValueOf(kept.Heads)
 	if len(c.Note) > 0 {
 		r, err := feed.DecodeRatchet(kept.Ratchet)
 		if err != nil {

@@ -52,12 +52,8 @@ func loadPublishing(reg registry.Reader) (publishing, error) {
 	if err != nil {
 		return p, err
 	}
-	for _, f := range list {
-		o, err := newOutFeed(f)
-		if err != nil {
-			return p, err
-		}
-		p.feeds = append(p.feeds, o)
+	if p.feeds, err = watchlist.TryMap(list, newOutFeed); err != nil {
+		return p, err
 	}
 	decisions, err := registry.SharingDecisions.List(reg)
 	if n := len(decisions); n > 0 {

@@ -212,7 +212,7 @@ func TestReceivedState(t *testing.T) {
 		if len(p.mali.Live.Records(n)) == 0 {
 			continue
 		}
-		proof, err := feed.TableProof(table, n)
+		proof, err := feed.NewTableProver(table).Proof(n)
 		must(t, err)
 		if some = append(some, part(feed.PartBucket, p.mali.Bucket(n), feed.JoinHashes(proof))); len(some) < 40 {
 			continue

@@ -4,6 +4,7 @@ import (
 	"fmt"
 
 	"vigie/cluster/registry"
+	"vigie/internal/wrap"
 	"vigie/watchlist/command"
 )
 
@@ -42,10 +43,7 @@ func SealGroup(s registry.Sealer, commands [][]byte, ms int64) ([]byte, error) {
 
 func sealBytes(s registry.Sealer, b []byte) ([]byte, error) {
 	sealed, err := s.Seal(b, []byte(logAD))
-	if err != nil {
-		return nil, fmt.Errorf("seal command: %w", err)
-	}
-	return sealed, nil
+	return sealed, wrap.Error(err, "seal command")
 }
 
 // OpenCommand reads the bytes of SealCommand.

@@ -12,6 +12,7 @@ import (
 	"vigie/cluster/planted"
 	"vigie/cluster/registry"
 	"vigie/cluster/replica/snapshot"
+	"vigie/internal/wrap"
 )
 
 // Snapshot takes a view of the registry; its cost does not depend on the size.
@@ -51,10 +52,7 @@ func (z *heldSnapshot) Persist(sink raft.SnapshotSink) error {
 	if err := snapshot.AtLowPriority(write); err != nil {
 		return errors.Join(err, sink.Cancel())
 	}
-	if err := sink.Close(); err != nil {
-		return fmt.Errorf("snapshot: %w", err)
-	}
-	return nil
+	return wrap.Error(sink.Close(), "snapshot")
 }
 
 // Release lets the view go.

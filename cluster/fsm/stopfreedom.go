@@ -1,6 +1,8 @@
 package fsm
 
 import (
+	"cmp"
+
 	"vigie/cluster/registry"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
@@ -131,10 +133,7 @@ func (s *step) followReportedMeeting(old, h *watchlist.HitReport) error {
 	if old.Stop.IsMetAgain == h.Stop.IsMetAgain {
 		return nil
 	}
-	person := h.HeldAs
-	if person == "" {
-		person = old.HeldAs
-	}
+	person := cmp.Or(h.HeldAs, old.HeldAs)
 	return s.followMeeting(watchlist.Hold{Person: person, Record: h.ID, Ticket: h.Stop.Ticket, Since: h.Stop.Since}, h.Stop.IsMetAgain)
 }
 

@@ -7,6 +7,7 @@ import (
 	"sync"
 	"sync/atomic"
 
+	"vigie/internal/wrap"
 	"vigie/watchlist"
 )
 
@@ -39,10 +40,7 @@ func tell(ix Index, changes []watchlist.Change, reports []watchlist.ReportChange
 			return fmt.Errorf("derived index of reported documents: %w", err)
 		}
 	}
-	if err := ix.Apply(changes, index); err != nil {
-		return fmt.Errorf("derived index: %w", err)
-	}
-	return nil
+	return wrap.Error(ix.Apply(changes, index), "derived index")
 }
 
 // sideBySide calls f for 0 to n-1 on all cores, and here when there are few.

@@ -2,8 +2,6 @@ package member
 
 import (
 	"context"
-	"crypto/sha256"
-	"encoding/hex"
 	"fmt"
 	"net/http"
 
@@ -146,8 +144,7 @@ func (r JoinRequest) name() (string, error) {
 	if err != nil {
 		return "", fmt.Errorf("encoding a join request: %w", err)
 	}
-	hash := sha256.Sum256(b)
-	return hex.EncodeToString(hash[:]), nil
+	return watchlist.Digest(b), nil
 }
 
 // pinned finds a member by its key.

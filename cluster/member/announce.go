@@ -37,9 +37,7 @@ func (s *Service) ownAnnouncement() announcement {
 // Run announces this node at start, until the leader has taken it, and
 // again when there is a reason to. It begins once hasState is closed: a node without any state fetches that first.
 func (s *Service) Run(ctx context.Context, hasState <-chan struct{}) {
-	select {
-	case <-hasState:
-	case <-ctx.Done():
+	if !wait.Until(ctx, hasState) {
 		return
 	}
 	pause := s.Heartbeat / 8

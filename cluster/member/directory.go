@@ -122,10 +122,7 @@ func (d *Directory) take(r datadir.Roster) bool {
 		return false
 	}
 	d.newer = r
-	d.byID = make(map[watchlist.NodeID]watchlist.Member, len(r.Members))
-	for _, m := range r.Members {
-		d.byID[m.ID] = m
-	}
+	d.byID = watchlist.IndexBy(r.Members, func(m watchlist.Member) watchlist.NodeID { return m.ID })
 	return true
 }
 

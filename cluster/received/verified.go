@@ -25,10 +25,7 @@ func Verified(own watchlist.Border, k *registry.Received, r feed.Ratchet) (feed.
 	if err != nil {
 		return q, errors.New("the key that signs for this country is damaged")
 	}
-	keys := make([]string, len(r.Keys))
-	for i, x := range r.Keys {
-		keys[i] = x.Key
-	}
+	keys := watchlist.Map(r.Keys, func(x feed.FeedKey) string { return x.Key })
 	if signed, err := feed.Cosign(k.Note, keys, signer); err == nil {
 		q.Cosigned, q.Certificate = signed, own.Certificate
 	}

@@ -107,11 +107,7 @@ func buckets() (all []bucket) {
 
 // named is the schema by the names of its buckets.
 var named = sync.OnceValue(func() map[string]declared {
-	m := map[string]declared{}
-	for _, d := range schema {
-		m[d.layout().name] = d
-	}
-	return m
+	return watchlist.IndexBy(schema, func(d declared) string { return d.layout().name })
 })
 
 func bucketByName(name string) (bucket, bool) {

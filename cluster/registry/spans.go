@@ -5,6 +5,8 @@ import (
 	"errors"
 	"iter"
 	"slices"
+
+	"vigie/watchlist"
 )
 
 // Span is a run of records of one View, in an order that is the same on every node
@@ -195,11 +197,7 @@ func (v *View) batchRuns(b bucket) ([]run, error) {
 		k, sealed = c.Seek(next)
 	}
 	slices.SortFunc(all, func(x, y batch) int { return bytes.Compare(x.name, y.name) })
-	out := make([]run, len(all))
-	for i, x := range all {
-		out[i] = run{records: v.scanPrefix(b, x.prefix)}
-	}
-	return out, nil
+	return watchlist.Map(all, func(x batch) run { return run{records: v.scanPrefix(b, x.prefix)} }), nil
 }
 
 // after is the first key behind all that begin with a prefix, nil for none.

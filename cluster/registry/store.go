@@ -12,10 +12,11 @@ import (
 	"sync/atomic"
 	"time"
 
-	"vigie/internal/durable"
-	"vigie/watchlist/command"
-
 	bolt "go.etcd.io/bbolt"
+
+	"vigie/internal/durable"
+	"vigie/internal/wrap"
+	"vigie/watchlist/command"
 )
 
 // Format is the newest layout of the file that this release knows. A file keeps
@@ -199,10 +200,7 @@ func (g *generation) release() error {
 	if g.users.Add(-1) > 0 {
 		return nil
 	}
-	if err := g.db.Close(); err != nil {
-		return fmt.Errorf("registry: close: %w", err)
-	}
-	return nil
+	return wrap.Error(g.db.Close(), "registry: close")
 }
 
 func openGeneration(path string, sealer Sealer) (*generation, error) {

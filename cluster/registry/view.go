@@ -203,14 +203,7 @@ func allHidden[T any](v *View, b bucket, prefix []byte) (out []T, _ error) {
 		}
 	}
 	slices.SortFunc(records, func(a, b Record) int { return bytes.Compare(a.Key, b.Key) })
-	for _, r := range records {
-		x, err := decodeAs[T](b, r)
-		if err != nil {
-			return nil, err
-		}
-		out = append(out, x)
-	}
-	return out, nil
+	return watchlist.TryMap(records, func(r Record) (T, error) { return decodeAs[T](b, r) })
 }
 
 // allWithPrefix reads and decodes the records whose keys begin with a prefix.

@@ -7,6 +7,7 @@ import (
 	"github.com/hashicorp/raft"
 
 	"vigie/cluster/member/transport"
+	"vigie/internal/wait"
 )
 
 // Await waits for a raft future or the end of ctx. After DrainAwaits it returns transport.ErrClosing.
@@ -60,8 +61,5 @@ func waitFor(ctx context.Context, wg *sync.WaitGroup) {
 		wg.Wait()
 		close(done)
 	}()
-	select {
-	case <-done:
-	case <-ctx.Done():
-	}
+	wait.Until(ctx, done)
 }

@@ -8,6 +8,7 @@ import (
 	"github.com/hashicorp/raft"
 
 	"vigie/cluster/seam"
+	"vigie/internal/wrap"
 )
 
 // LogStore is the log as raft sees it, with a fix for installed snapshots. Raft empties the log after an install but
@@ -138,8 +139,5 @@ func dropReplaced(log seam.Log, newest *raft.SnapshotMeta) error {
 	if err != nil {
 		return fmt.Errorf("reading the raft log: %w", err)
 	}
-	if err := log.DeleteRange(first, last); err != nil {
-		return fmt.Errorf("dropping entries that a snapshot has replaced: %w", err)
-	}
-	return nil
+	return wrap.Error(log.DeleteRange(first, last), "dropping entries that a snapshot has replaced")
 }

@@ -38,10 +38,8 @@ func watchLogSize(ctx context.Context, countBytes func() int64, trySnapshot func
 	var covered int64
 	for {
 		before := countBytes()
-		select {
-		case <-ctx.Done():
+		if !wait.Beat(ctx, quietPeriod) {
 			return
-		case <-wait.NextBeat(quietPeriod):
 		}
 		if now := countBytes(); now-before < quietBytes && now-covered >= longLogBytes && trySnapshot(now-covered) {
 			covered = now

@@ -24,6 +24,7 @@ import (
 	"vigie/cluster/store/datadir"
 	"vigie/cluster/store/disk"
 	"vigie/internal/wait"
+	"vigie/internal/wrap"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 )
@@ -195,10 +196,8 @@ func (r *Replica) Start(trans raft.Transport, bootstrap *raft.Configuration) err
 	}
 	logs.isStarting.Store(true)
 	defer logs.isStarting.Store(false)
-	if r.Raft, err = raft.NewRaft(conf, rc.observed(r.FSM), logs, store, snaps, trans); err != nil {
-		return fmt.Errorf("starting raft: %w", err)
-	}
-	return nil
+	r.Raft, err = raft.NewRaft(conf, rc.observed(r.FSM), logs, store, snaps, trans)
+	return wrap.Error(err, "starting raft")
 }
 
 // OpenOffline opens the state and the log of a stopped node without running raft. It also returns the newest

@@ -13,6 +13,7 @@ import (
 	"github.com/hashicorp/raft"
 
 	"vigie/cluster/store/disk"
+	"vigie/internal/wrap"
 	"vigie/watchlist"
 )
 
@@ -117,10 +118,7 @@ func (s *SnapshotStore) dropUnfinished(pattern string) error {
 	for _, path := range list {
 		err = errors.Join(err, os.RemoveAll(path))
 	}
-	if err != nil {
-		return fmt.Errorf("removing unfinished snapshots: %w", err)
-	}
-	return nil
+	return wrap.Error(err, "removing unfinished snapshots")
 }
 
 // Create implements raft.SnapshotStore.
@@ -192,8 +190,5 @@ func (s *snapshotSink) release() error {
 	if _, gone := os.Lstat(s.dir); errors.Is(gone, fs.ErrNotExist) {
 		err = errors.Join(f.Truncate(0), os.RemoveAll(s.dir+unfinished))
 	}
-	if err = errors.Join(err, f.Close()); err != nil {
-		return fmt.Errorf("ending a snapshot: %w", err)
-	}
-	return nil
+	return wrap.Error(errors.Join(err, f.Close()), "ending a snapshot")
 }

@@ -122,10 +122,7 @@ func bucketOf(id watchlist.EntryID) uint32 { return crc32.ChecksumIEEE([]byte(id
 // store puts a record into its group.
 func (l *list) store(r *record) {
 	key, bucket := groupKey{r.id.Origin(), r.public}, bucketOf(r.id)
-	if l.groups[key] == nil {
-		l.groups[key] = &group{}
-	}
-	g := l.groups[key]
+	g := watchlist.GetOrMake(l.groups, key, func() *group { return &group{} })
 	if g.records[bucket] == nil {
 		g.records[bucket] = map[watchlist.EntryID]*record{}
 	}
@@ -306,9 +303,7 @@ func birthYears(births ...watchlist.Birth) (years []int) {
 			continue
 		}
 		for year := b.From.Year; year <= last; year++ {
-			if !slices.Contains(years, year) {
-				years = append(years, year)
-			}
+			years = watchlist.AppendMissing(years, year)
 		}
 	}
 	return years

@@ -45,9 +45,7 @@ func (x *Index) Nationals(nationality watchlist.Country) watchlist.Proportion {
 
 func (l *list) shareOf(nationality watchlist.Country) watchlist.Proportion {
 	share := watchlist.Proportion{Count: l.nationals[nationality]}
-	for _, counts := range l.areas[:watchlist.FindArea(nationality)+1] {
-		share.Total += counts.nationals
-	}
+	share.Total = watchlist.Sum(l.areas[:watchlist.FindArea(nationality)+1], func(counts areaCounts) int { return counts.nationals })
 	return share
 }
 

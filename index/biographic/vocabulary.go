@@ -126,9 +126,7 @@ func spellName(n watchlist.Name, spell func(names.Raw) *spelling) (out [][]*spel
 func distinctWords(list [][]*spelling) (words []*word) {
 	for _, name := range list {
 		for _, s := range name {
-			if !slices.Contains(words, s.word) {
-				words = append(words, s.word)
-			}
+			words = watchlist.AppendMissing(words, s.word)
 		}
 	}
 	return words

@@ -1,11 +1,11 @@
 package face
 
 import (
-	"fmt"
 	"runtime"
 	"slices"
 
 	"vigie/index/face/codes"
+	"vigie/internal/wrap"
 )
 
 // yieldRows is how many rows the background copies before it gives way to others.
@@ -94,10 +94,7 @@ func fit(segs []*segment) (*codes.Basis, error) {
 		k, _ := slices.BinarySearch(ends, i+1)
 		return segs[k].vector(i - ends[k] + segs[k].n)
 	})
-	if err != nil {
-		return nil, fmt.Errorf("fit a basis: %w", err)
-	}
-	return b, nil
+	return b, wrap.Error(err, "fit a basis")
 }
 
 // swap puts the outcome of a merge in place of its sources.

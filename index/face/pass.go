@@ -1,6 +1,7 @@
 package face
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"math"
@@ -240,9 +241,7 @@ func (p *pass) runTwo(j *job) {
 		p.run([]*worker{mine}, false)
 	}
 	if took() {
-		if mine.err == nil {
-			mine.err = other.err
-		}
+		mine.err = cmp.Or(mine.err, other.err)
 		for _, h := range other.top.heap {
 			mine.top.offer(h)
 		}

@@ -4,6 +4,7 @@ import (
 	"time"
 
 	"vigie/index/face/codes"
+	"vigie/watchlist"
 )
 
 // sizes say how segments grow. Answers don't depend on them.
@@ -147,18 +148,11 @@ func (w *store) forgetBefore(index uint64) {
 }
 
 func segmentsOf(parts []part) []*segment {
-	out := make([]*segment, len(parts))
-	for i, p := range parts {
-		out[i] = p.seg
-	}
-	return out
+	return watchlist.Map(parts, func(p part) *segment { return p.seg })
 }
 
 func rowsOf(segs []*segment) (n int) {
-	for _, s := range segs {
-		n += s.n
-	}
-	return n
+	return watchlist.Sum(segs, func(s *segment) int { return s.n })
 }
 
 // tier is the tier of a segment with n rows: 0 for tails, each next fanIn times

@@ -104,10 +104,7 @@ func (w *store) finish() {
 		b := w.newest()
 		each(len(segs), func(i int) { segs[len(segs)-1-i].encode(b, w.kernel) })
 	}
-	w.sealed = make([]part, len(segs))
-	for i, s := range segs {
-		w.sealed[i] = cover(s)
-	}
+	w.sealed = watchlist.Map(segs, cover)
 }
 
 // each calls f for 0 to n-1, on all cores.

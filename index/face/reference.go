@@ -40,10 +40,7 @@ func referencesOf(space Space, faces []watchlist.Face) (out references) {
 		}
 	}
 	for _, group := range Agreeing(photos, space.Agreement()) {
-		members := make([][]float32, len(group))
-		for i, at := range group {
-			members[i] = photos[at]
-		}
+		members := watchlist.Map(group, func(at int) []float32 { return photos[at] })
 		if x := Mean(members); x != nil {
 			out.list = append(out.list, reference{label: labelOf(faces, group), x: x, photos: group})
 			continue

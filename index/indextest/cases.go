@@ -49,10 +49,7 @@ func (s suite[T]) putReplaceRemove(t *testing.T) {
 func (s suite[T]) severalAtOnce(t *testing.T) {
 	x := s.newIndex(t)
 	list := some(0, 40)
-	var changes []watchlist.Change
-	for _, e := range list {
-		changes = append(changes, put(e))
-	}
+	changes := watchlist.Map(list, put)
 	// Later changes of one batch win over earlier ones.
 	changes = append(changes, remove(list[0]), put(Entry(1, 7)), remove(list[2]), put(list[2]))
 	apply(t, x, 50, changes...)

@@ -273,9 +273,5 @@ func GroupByPerson(rows []*Row, countsLink func(*Row) bool) [][]*Row {
 
 // ListIDs returns the ids of some rows.
 func ListIDs(rows []*Row) []watchlist.EntryID {
-	ids := make([]watchlist.EntryID, len(rows))
-	for i, r := range rows {
-		ids[i] = r.ID
-	}
-	return ids
+	return watchlist.Map(rows, func(r *Row) watchlist.EntryID { return r.ID })
 }

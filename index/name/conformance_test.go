@@ -10,10 +10,7 @@ import (
 
 func newIndex(t testing.TB) *Index {
 	t.Helper()
-	x, err := New()
-	if err != nil {
-		t.Fatal(err)
-	}
+	x := New()
 	t.Cleanup(func() {
 		if err := x.Close(); err != nil {
 			t.Error(err)

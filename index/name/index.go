@@ -33,21 +33,19 @@ type Index struct {
 
 // New makes an empty index under the table of the release. Close it to end its
 // goroutine.
-func New() (*Index, error) {
-	x, err := NewWith(names.NewToken)
-	if err == nil {
-		x.SetTable(names.Shipped())
-	}
-	return x, err
+func New() *Index {
+	x := NewWith(names.NewToken)
+	x.SetTable(names.Shipped())
+	return x
 }
 
 // NewWith is New with another way to compute the keys of a word, which must be a
 // pure function; evaluations pass names.NewTokenByRules.
-func NewWith(token func(names.Raw) *names.Token) (*Index, error) {
+func NewWith(token func(names.Raw) *names.Token) *Index {
 	x := &Index{slack: compactAt}
 	x.state.Store(&state{token: token})
 	x.w = newWriter(token)
-	return x, nil
+	return x
 }
 
 // Applied is the raft index that searches include.

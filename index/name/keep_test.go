@@ -39,10 +39,7 @@ func newKeeping(t testing.TB) *keeping {
 
 func (k *keeping) open(t testing.TB) *Keeper {
 	t.Helper()
-	x, err := New()
-	if err != nil {
-		t.Fatal(err)
-	}
+	x := New()
 	k.log.Reset()
 	return Keep(x, file.NewDir(k.dir, k.key), KeepOptions{Every: time.Hour, Logger: slog.New(slog.NewTextHandler(&k.log, nil))})
 }
@@ -222,10 +219,7 @@ func (c told) Write(b []byte) (int, error) {
 // TestSavesInTheBackground: changes are written without Close.
 func TestSavesInTheBackground(t *testing.T) {
 	f := newKeeping(t)
-	x, err := New()
-	if err != nil {
-		t.Fatal(err)
-	}
+	x := New()
 	log := make(told, 100)
 	k := Keep(x, file.NewDir(f.dir, f.key), KeepOptions{Every: time.Millisecond, Logger: slog.New(slog.NewTextHandler(log, &slog.HandlerOptions{Level: slog.LevelDebug}))})
 	k.Recall("registry")

@@ -7,6 +7,7 @@ import (
 	"math/bits"
 	"slices"
 
+	"vigie/internal/wrap"
 	"vigie/watchlist"
 	"vigie/watchlist/names"
 )
@@ -316,10 +317,7 @@ func (s *searcher) score(ctx context.Context, admit func(m mask) bool) error {
 		s.scorer.tuples[i].first = 0
 	}
 	s.scorer.order = s.scorer.order[:0]
-	if err := ctx.Err(); err != nil {
-		return fmt.Errorf("name search: %w", err)
-	}
-	return nil
+	return wrap.Error(ctx.Err(), "name search")
 }
 
 // worth reports whether a name of that bound may be among the K best, or may be the

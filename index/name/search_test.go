@@ -244,10 +244,7 @@ func TestNothingOnDisk(t *testing.T) {
 
 func TestCloseLeavesNoGoroutine(t *testing.T) {
 	before := goleak.IgnoreCurrent()
-	x, err := New()
-	if err != nil {
-		t.Fatal(err)
-	}
+	x := New()
 	for i, n := range eval.Names(8, 3000) {
 		put(t, x, uint64(i+1), entryOf(i, n))
 	}

@@ -1,6 +1,10 @@
 package name
 
-import "slices"
+import (
+	"slices"
+
+	"vigie/watchlist"
+)
 
 // doc is one name of one entry, as the writer makes it and the delta holds it.
 type doc struct {
@@ -86,11 +90,7 @@ func buildSegment(docs []doc) *segment {
 		next[formOf[i]]++
 		s.seqs[k], s.names[k] = docs[i].seq[0], docs[i].name[0]
 	}
-	forms := make([]doc, len(first))
-	for f, i := range first {
-		forms[f] = docs[i]
-	}
-	s.write(forms)
+	s.write(watchlist.Map(first, func(i uint32) doc { return docs[i] }))
 	return s
 }
 

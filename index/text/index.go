@@ -222,9 +222,7 @@ func (x *Index) Wait(ctx context.Context, index uint64) error {
 			waits = true
 			x.wait(1)
 		}
-		select {
-		case <-moved:
-		case <-ctx.Done():
+		if !wait.Until(ctx, moved) {
 			return fmt.Errorf("wait for the text index: %w", ctx.Err())
 		}
 	}

@@ -7,6 +7,8 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
+
+	"vigie/internal/wrap"
 )
 
 // WriteFile is Write for content that is already in memory.
@@ -56,8 +58,5 @@ func SyncDir(dir string) error {
 	if err == nil {
 		err = errors.Join(d.Sync(), d.Close())
 	}
-	if err != nil {
-		return fmt.Errorf("sync a folder: %w", err)
-	}
-	return nil
+	return wrap.Error(err, "sync a folder")
 }

@@ -22,8 +22,7 @@ func Wrap(err error, format string, args ...any) error {
 
 // Of returns the outermost hint in the chain of err, or "" if there is none.
 func Of(err error) string {
-	var h *hintError
-	if errors.As(err, &h) {
+	if h, ok := errors.AsType[*hintError](err); ok {
 		return h.hint
 	}
 	return ""

@@ -13,8 +13,8 @@ func Sleep(ctx context.Context, d time.Duration) error {
 	return nil
 }
 
-// Until waits for a timer or a ticker. It returns false if ctx ends first.
-func Until(ctx context.Context, c <-chan time.Time) bool {
+// Until waits for a channel, such as that of a timer. It returns false if ctx ends first.
+func Until[T any](ctx context.Context, c <-chan T) bool {
 	select {
 	case <-c:
 		return true

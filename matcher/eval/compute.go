@@ -22,16 +22,6 @@ func GroupBy[T any, K comparable](items []T, key func(T) K) (groups [][]T) {
 	return groups
 }
 
-// Count returns how many items meet a condition.
-func Count[T any](items []T, meets func(T) bool) (n int) {
-	for _, item := range items {
-		if meets(item) {
-			n++
-		}
-	}
-	return n
-}
-
 // Interpolate reads a picture of w by h pixels between its pixels, bilinearly. Beyond the edge it goes on as the edge is.
 func Interpolate(x, y float64, w, h int, pixel func(x, y int) uint8) float64 {
 	x, y = min(max(x, 0), float64(w-1)), min(max(y, 0), float64(h-1))

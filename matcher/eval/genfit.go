@@ -9,6 +9,7 @@ import (
 
 	"vigie/models"
 	"vigie/models/calibrate"
+	"vigie/watchlist"
 )
 
 // FitPopulation fits a population to labelled templates: the mean and the size
@@ -52,12 +53,7 @@ func joinSides(sides []moments, within *mat.SymDense) (*Population, error) {
 	dim := within.SymmetricDim()
 	shape := mat.NewSymDense(dim, nil)
 	p := &Population{dim: dim}
-	var present []moments
-	for _, s := range sides {
-		if s.persons > 1 {
-			present = append(present, s)
-		}
-	}
+	present := watchlist.Filter(sides, func(s moments) bool { return s.persons > 1 })
 	if len(present) == 0 {
 		return nil, errors.New("fit a population: no group has two persons")
 	}
@@ -131,11 +127,7 @@ func (m *moments) add(g calibrate.Group) error {
 }
 
 func (m *moments) centre() []float64 {
-	c := make([]float64, len(m.mean))
-	for i, v := range m.mean {
-		c[i] = v / float64(m.persons)
-	}
-	return c
+	return watchlist.Map(m.mean, func(v float64) float64 { return v / float64(m.persons) })
 }
 
 // between is the covariance of the persons' means without the share that the
@@ -194,9 +186,5 @@ func CohortPopulation(c *models.Calibration, within float64) (*Population, error
 }
 
 func to32(v []float64) []float32 {
-	out := make([]float32, len(v))
-	for i, x := range v {
-		out[i] = float32(x)
-	}
-	return out
+	return watchlist.Map(v, func(x float64) float32 { return float32(x) })
 }

@@ -6,6 +6,7 @@ import (
 	"math/rand/v2"
 
 	"vigie/models"
+	"vigie/watchlist"
 )
 
 // Templates draws templates of made-up faces with the mean and the covariance of
@@ -52,11 +53,7 @@ func (t *Templates) Draw() []float32 { return t.near(t.mean, 1) }
 // Another gives another photo of the person of a template: the same vector moved
 // by share of the cohort's spread.
 func (t *Templates) Another(of []float32, share float64) []float32 {
-	base := make([]float64, len(of))
-	for i, v := range of {
-		base[i] = float64(v)
-	}
-	return t.near(base, share)
+	return t.near(watchlist.Map(of, func(v float32) float64 { return float64(v) }), share)
 }
 
 func (t *Templates) near(base []float64, share float64) []float32 {
@@ -71,9 +68,5 @@ func (t *Templates) near(base []float64, share float64) []float32 {
 	for _, v := range x {
 		n2 += v * v
 	}
-	out := make([]float32, len(x))
-	for i, v := range x {
-		out[i] = float32(v / math.Sqrt(n2))
-	}
-	return out
+	return watchlist.Map(x, func(v float64) float32 { return float32(v / math.Sqrt(n2)) })
 }

@@ -30,3 +30,6 @@ func (p *Page) Rowf(format string, args ...any) { p.Row(fmt.Sprintf(format, args
 func (p *Page) LatencyRow(what string, l Latency) {
 	p.Rowf("%s | %d | %.0f | %.0f | %.0f | %.0f", what, l.Count, l.P50, l.P95, l.P99, l.Max)
 }
+
+// Details separates the summary of a report from its details. A run prints both; the manual keeps the summary only.
+const Details = "\n<!-- details -->\n"

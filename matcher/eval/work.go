@@ -12,6 +12,8 @@ import (
 	"sync"
 	"sync/atomic"
 	"time"
+
+	"vigie/internal/wait"
 )
 
 // Sleep waits for d. It returns the error of ctx if that ends first.
@@ -19,12 +21,10 @@ func Sleep(ctx context.Context, d time.Duration) error { return Await(ctx, time.
 
 // Await waits for a timer or a ticker. It returns the error of ctx if that ends first.
 func Await(ctx context.Context, c <-chan time.Time) error {
-	select {
-	case <-c:
-		return nil
-	case <-ctx.Done():
+	if !wait.Until(ctx, c) {
 		return ctx.Err()
 	}
+	return nil
 }
 
 // RunOnAllCores calls job for 0 to n-1, and each call must write to its own place only.

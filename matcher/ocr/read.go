@@ -4,6 +4,7 @@ import (
 	"image"
 	"slices"
 
+	"vigie/watchlist"
 	"vigie/watchlist/mrz"
 )
 
@@ -121,10 +122,7 @@ func (z *zoneReader) search(img *image.Gray, scale float64, darker float32) {
 // readWindow reads the characters in a window. It returns nil if they are no zone.
 func readWindow(w window) *Result {
 	rows := w.fitRows()
-	cells := make([][]cell, len(rows))
-	for i, r := range rows {
-		cells[i] = r.readCells()
-	}
+	cells := watchlist.Map(rows, (*row).readCells)
 	if countUnclear(cells) > 2*maxDoubts/3 {
 		return nil
 	}

@@ -4,6 +4,7 @@ import (
 	"image"
 	"sync"
 
+	"vigie/watchlist"
 	"vigie/watchlist/mrz"
 )
 
@@ -97,11 +98,7 @@ var sharpGlyphs = sync.OnceValue(func() *[len(inkThresholds)][glyphCount]patch {
 })
 
 func coverage(cell *image.Alpha) []float32 {
-	out := make([]float32, len(cell.Pix))
-	for i, v := range cell.Pix {
-		out[i] = float32(v) / 255
-	}
-	return out
+	return watchlist.Map(cell.Pix, func(v uint8) float32 { return float32(v) / 255 })
 }
 
 func (t *template) fill(ink *patch) {

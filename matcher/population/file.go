@@ -9,6 +9,7 @@ import (
 
 	"github.com/fxamacker/cbor/v2"
 
+	"vigie/internal/wrap"
 	"vigie/watchlist"
 )
 
@@ -68,10 +69,7 @@ func encode(v any) ([]byte, error) {
 		return nil, fmt.Errorf("population: %w", err)
 	}
 	b, err := mode.Marshal(v)
-	if err != nil {
-		return nil, fmt.Errorf("population: %w", err)
-	}
-	return b, nil
+	return b, wrap.Error(err, "population")
 }
 
 func decode(b []byte, into any) error {
@@ -90,9 +88,7 @@ func decode(b []byte, into any) error {
 
 func (p *Population) head() head {
 	h := head{Model: p.about.Model, CreatedAt: p.about.CreatedAt, Basis: p.about.Basis, Dim: len(p.persons[0].Templates[0])}
-	for _, g := range p.about.Groups {
-		h.Groups = append(h.Groups, groupHead{g.Name, g.Persons, g.Photos})
-	}
+	h.Groups = watchlist.Map(p.about.Groups, func(g watchlist.PopulationGroup) groupHead { return groupHead{g.Name, g.Persons, g.Photos} })
 	return h
 }
 

@@ -128,9 +128,7 @@ func (p *Population) count() error {
 			if err := watchlist.CheckTemplate(t); err != nil {
 				return fmt.Errorf("group %q: %w", who.Group, err)
 			}
-			if dim == 0 {
-				dim = len(t)
-			}
+			dim = cmp.Or(dim, len(t))
 			if len(t) != dim {
 				return fmt.Errorf("group %q: templates of %d and of %d values", who.Group, dim, len(t))
 			}

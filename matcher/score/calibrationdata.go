@@ -1,13 +1,14 @@
 package score
 
 import (
-	"crypto/sha256"
-	"encoding/hex"
 	"encoding/json"
 	"errors"
 	"fmt"
 	"io"
 	"math"
+
+	"vigie/internal/wrap"
+	"vigie/watchlist"
 )
 
 // The identity of a calibration file. A binary refuses a format version that it
@@ -204,8 +205,7 @@ func (d CalibrationData) digest() (string, error) {
 	if err != nil {
 		return "", fmt.Errorf("evidence calibration: %w", err)
 	}
-	sum := sha256.Sum256(b)
-	return "e" + hex.EncodeToString(sum[:6]), nil
+	return "e" + watchlist.Digest(b)[:12], nil
 }
 
 // Write writes the calibration file; equal data give equal bytes.
@@ -214,10 +214,8 @@ func (d CalibrationData) Write(w io.Writer) error {
 	if err != nil {
 		return fmt.Errorf("write evidence calibration: %w", err)
 	}
-	if _, err := w.Write(append(b, '\n')); err != nil {
-		return fmt.Errorf("write evidence calibration: %w", err)
-	}
-	return nil
+	_, err = w.Write(append(b, '\n'))
+	return wrap.Error(err, "write evidence calibration")
 }
 
 func (d *CalibrationData) check() error {

@@ -36,10 +36,7 @@ const (
 // names: a surname that a parent shares with the child says nothing beyond the child's name, and
 // is left out. It returns false when neither parent is known on both sides.
 func CompareParents(table *names.Table, probe, entry watchlist.Parents, own []watchlist.Name) (watchlist.Evidence, bool) {
-	var ownWords []*names.Token
-	for _, n := range own {
-		ownWords = append(ownWords, table.Parse(n).Tokens...)
-	}
+	ownWords := watchlist.FlatMap(own, func(n watchlist.Name) []*names.Token { return table.Parse(n).Tokens })
 	father := compareParent(table, probe.Father, entry.Father, ownWords)
 	mother := compareParent(table, probe.Mother, entry.Mother, ownWords)
 	ev := watchlist.Evidence{Kind: watchlist.EvidenceParents, Score: 1, LLR: father + mother}

@@ -1,6 +1,7 @@
 package score
 
 import (
+	"cmp"
 	"slices"
 	"strconv"
 
@@ -216,10 +217,7 @@ func (m nameMatch) pairs(llrs []float64) []watchlist.TokenPair {
 
 // written shows a word as it was compared, in its own script when not Latin.
 func written(t []*names.Token, i int, joined bool) string {
-	s := t[i].Text
-	if t[i].Source != "" {
-		s = t[i].Source
-	}
+	s := cmp.Or(t[i].Source, t[i].Text)
 	if joined && i+1 < len(t) {
 		s += " " + t[i+1].Text
 	}

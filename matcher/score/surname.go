@@ -51,10 +51,7 @@ func (m nameMatch) hasConflict(llrs []float64) bool {
 // one, or when none is recorded the first and the last, since both orders are
 // written.
 func maybeSurname(tokens []*names.Token, surname string) func(i int) bool {
-	recorded := map[string]bool{}
-	for _, r := range names.Split(watchlist.Name{Full: surname}) {
-		recorded[r.Text] = true
-	}
+	recorded := watchlist.NewSetBy(names.Split(watchlist.Name{Full: surname}), func(r names.Raw) string { return r.Text })
 	first, last, known := -1, -1, false
 	for i, t := range tokens {
 		if t.Class != names.Core {

@@ -6,7 +6,9 @@ import (
 	"slices"
 	"strings"
 
+	"vigie/internal/wrap"
 	"vigie/models"
+	"vigie/watchlist"
 )
 
 // Fit fits a calibration. Mean and whitening rest on the enrolment templates of
@@ -52,10 +54,7 @@ func Fit(in Input, o Options) (*models.Calibration, error) {
 		return nil, fmt.Errorf("calibrate: %w", err)
 	}
 	c, err := models.NewCalibration(d)
-	if err != nil {
-		return nil, fmt.Errorf("calibrate: the fit is unusable: %w", err)
-	}
-	return c, nil
+	return c, wrap.Error(err, "calibrate: the fit is unusable")
 }
 
 // cohort counts the groups.
@@ -207,10 +206,7 @@ func (c *cross) basis(anchor string) (int, error) {
 
 // mated gathers the mated scores of all groups.
 func (c *cross) mated() []float64 {
-	var out []float64
-	for _, s := range c.scores {
-		out = append(out, s.Mated...)
-	}
+	out := watchlist.FlatMap(c.scores, func(s Scores) []float64 { return s.Mated })
 	slices.Sort(out)
 	return out
 }

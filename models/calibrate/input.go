@@ -1,6 +1,7 @@
 package calibrate
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"math"
@@ -164,9 +165,7 @@ func (in Input) check(o Options) (dim int, err error) {
 	}
 	for _, g := range in.Groups {
 		for _, s := range g.Samples {
-			if dim == 0 {
-				dim = len(s.Template)
-			}
+			dim = cmp.Or(dim, len(s.Template))
 			for _, t := range append([][]float32{s.Template, s.probe()}, s.Degraded...) {
 				if len(t) != dim || dim < 2 {
 					return 0, fmt.Errorf("group %s holds templates of %d and %d values", g.Name, dim, len(t))

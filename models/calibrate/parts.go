@@ -7,6 +7,7 @@ import (
 	"math"
 
 	"vigie/models"
+	"vigie/watchlist"
 )
 
 // Part is one encoder's share of composite templates, in the order of their
@@ -31,13 +32,11 @@ type Part struct {
 // PartsOf gives the parts that a composite calibration was fitted with, none for
 // a calibration of one encoder.
 func PartsOf(c *models.Calibration) []Part {
-	var out []Part
-	for _, p := range c.Data().Parts {
-		out = append(out, Part{
+	return watchlist.Map(c.Data().Parts, func(p models.Part) Part {
+		return Part{
 			Model: p.Model, Dim: p.Dim, Keep: p.Keep, Weight: p.Weight, Lambda: p.LambdaShare, Within: p.Within, Margin: p.Margin,
-		})
-	}
-	return out
+		}
+	})
 }
 
 // PartsFor gives the parts of composite templates by a recipe.

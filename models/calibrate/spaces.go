@@ -1,6 +1,10 @@
 package calibrate
 
-import "fmt"
+import (
+	"fmt"
+
+	"vigie/watchlist"
+)
 
 // FoldSpace is a space that was learned from all persons but those of two folds,
 // for comparing these with each other: X with Y, in both roles. X and Y are equal
@@ -46,9 +50,5 @@ func (s *FoldSpace) Project(template []float32) ([]float32, error) {
 	if err != nil {
 		return nil, err
 	}
-	out := make([]float32, len(z))
-	for i, v := range z {
-		out[i] = float32(v)
-	}
-	return out, nil
+	return watchlist.Map(z, func(v float64) float32 { return float32(v) }), nil
 }

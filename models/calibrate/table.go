@@ -5,6 +5,8 @@ import (
 	"fmt"
 	"math"
 	"slices"
+
+	"vigie/watchlist"
 )
 
 // Table holds the comparisons of a group: every photo as the probe against every
@@ -133,10 +135,7 @@ func (in Input) disjoint(o Options, dim int, fold [][]int, folds int) ([]*Table,
 // compare learns from in.Groups, of which fold tells the folds, and compares the
 // photos of each of groups, of which dealt tells them.
 func (in Input) compare(o Options, dim int, fold [][]int, folds int, groups []Group, dealt [][]int) ([]*Table, error) {
-	tables := make([]*Table, len(groups))
-	for i, g := range groups {
-		tables[i] = g.table()
-	}
+	tables := watchlist.Map(groups, Group.table)
 	for x := range folds {
 		for y := x; y < folds; y++ {
 			if folds == 2 && x != y {

@@ -6,6 +6,8 @@ import (
 	"math"
 
 	"gonum.org/v1/gonum/mat"
+
+	"vigie/watchlist"
 )
 
 // transform is unit norm, minus mean, whitening, unit norm; as
@@ -102,10 +104,7 @@ func (t *transform) whiten(cov *mat.SymDense) error {
 }
 
 func unit(template []float32) ([]float64, error) {
-	u := make([]float64, len(template))
-	for i, v := range template {
-		u[i] = float64(v)
-	}
+	u := watchlist.Map(template, func(v float32) float64 { return float64(v) })
 	return u, normalise(u)
 }
 

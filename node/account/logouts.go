@@ -2,7 +2,6 @@ package account
 
 import (
 	"encoding/json"
-	"fmt"
 	"io/fs"
 	"os"
 	"slices"
@@ -11,6 +10,7 @@ import (
 
 	"vigie/internal/durable"
 	"vigie/internal/wait"
+	"vigie/internal/wrap"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 )
@@ -101,8 +101,5 @@ func (l *Logouts) save() error {
 	if err == nil {
 		err = durable.WriteFile(l.file, content, 0o600)
 	}
-	if err != nil {
-		return fmt.Errorf("write the pending logouts: %w", err)
-	}
-	return nil
+	return wrap.Error(err, "write the pending logouts")
 }

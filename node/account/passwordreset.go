@@ -11,6 +11,7 @@ import (
 	"github.com/google/uuid"
 
 	"vigie/cluster"
+	"vigie/internal/wrap"
 	"vigie/node/audit"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
@@ -99,10 +100,8 @@ func (r *reset) audit(ctx context.Context, outcome string) error {
 	if r.req.RemovePasskeys {
 		event.Changes = append(event.Changes, "passkeys")
 	}
-	if _, err := r.events.Append(ctx, event); err != nil {
-		return fmt.Errorf("write the audit log: %w", err)
-	}
-	return nil
+	_, err := r.events.Append(ctx, event)
+	return wrap.Error(err, "write the audit log")
 }
 
 // openIncident shows the reset to the administrators. An account that follows a colon in Watch can't close the incident,

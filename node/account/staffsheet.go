@@ -2,8 +2,6 @@ package account
 
 import (
 	"context"
-	"crypto/sha256"
-	"encoding/hex"
 	"errors"
 	"fmt"
 	"slices"
@@ -238,6 +236,5 @@ func (s *StaffSheet) computeDigest() string {
 		rows = append(rows, fmt.Sprintf("%+v", p))
 	}
 	slices.Sort(rows)
-	sum := sha256.Sum256([]byte(strings.Join(rows, "\n")))
-	return hex.EncodeToString(sum[:8])
+	return watchlist.Digest([]byte(strings.Join(rows, "\n")))[:16]
 }

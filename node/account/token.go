@@ -2,10 +2,8 @@ package account
 
 import (
 	"crypto/rand"
-	"crypto/sha256"
 	"crypto/subtle"
 	"encoding/base64"
-	"encoding/hex"
 	"strconv"
 	"strings"
 
@@ -107,6 +105,5 @@ func validSecret(s string) bool {
 }
 
 func hashSecret(s string) string {
-	h := sha256.Sum256([]byte(s))
-	return hex.EncodeToString(h[:])
+	return watchlist.Digest([]byte(s))
 }

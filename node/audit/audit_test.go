@@ -148,7 +148,7 @@ func TestEveryFlippedByteIsFound(t *testing.T) {
 	if files, err := tamper.Segments(dir); err != nil || len(files) < 2 {
 		t.Fatalf("segments %v, %v; want several", files, err)
 	}
-	flipped, _, err := tamper.Flip(dir, func(place string) bool {
+	flipped, _, err := flipEachByte(dir, func(place string) bool {
 		_, err := Verify(dir, key)
 		if err == nil {
 			t.Errorf("a change of %s is not found", place)
@@ -172,7 +172,7 @@ func records(t *testing.T, path string) (head []byte, recs [][]byte) {
 }
 
 func TestTampering(t *testing.T) {
-	for _, c := range tamper.Changes() {
+	for _, c := range listFalsifications() {
 		t.Run(c.Name, func(t *testing.T) {
 			dir, key := t.TempDir(), newKey(t)
 			fill(t, dir, key, 1000, 20)

@@ -10,6 +10,7 @@ import (
 	"sync/atomic"
 	"time"
 
+	"vigie/cluster/store/disk"
 	"vigie/watchlist"
 )
 
@@ -39,7 +40,7 @@ func CreateCopy(dir string, opt Options, first uint64, prev []byte) (err error) 
 		return errUnchained
 	}
 	if err := os.MkdirAll(dir, 0o700); err != nil {
-		return fmt.Errorf("make the folder of an audit copy: %w", diskError(err))
+		return fmt.Errorf("make the folder of an audit copy: %w", disk.MarkFull(err))
 	}
 	c := newCopy(dir, opt)
 	c.start = start{First: first, Prev: prev}

@@ -11,6 +11,7 @@ import (
 	"path/filepath"
 	"slices"
 
+	"vigie/cluster/store/disk"
 	"vigie/internal/durable"
 	"vigie/watchlist"
 )
@@ -69,11 +70,11 @@ func (l *Log) writeStart(s start) error {
 	path := filepath.Join(l.dir, startName)
 	f, err := os.OpenFile(path+".new", os.O_WRONLY|os.O_CREATE|os.O_TRUNC, 0o600)
 	if err != nil {
-		return fmt.Errorf("writing where the audit log begins: %w", diskError(err))
+		return fmt.Errorf("writing where the audit log begins: %w", disk.MarkFull(err))
 	}
 	_, err = f.Write(frame(nil, sealed))
 	if err := durable.Commit(f, path, err); err != nil {
-		return fmt.Errorf("writing where the audit log begins: %w", diskError(err))
+		return fmt.Errorf("writing where the audit log begins: %w", disk.MarkFull(err))
 	}
 	return durable.SyncDir(l.dir)
 }

@@ -1,10 +1,8 @@
 package audit
 
 import (
-	"bytes"
 	"errors"
 	"fmt"
-	"slices"
 
 	"github.com/transparency-dev/merkle/proof"
 	"github.com/transparency-dev/merkle/rfc6962"
@@ -48,26 +46,4 @@ func (p *Proved) Check(c *watchlist.AuditCheckpoint) error {
 		return errors.New("the event is not the one that was in the log, or its proof was changed")
 	}
 	return nil
-}
-
-// Extract gives the events of a checkpoint that pick takes, with their proofs. pick is asked
-// from the newest event on; trim takes out of a picked one what the reader must not learn,
-// and tells whether the event may not be shown whole. Extract fails with a *CorruptError when
-// the log does not give the checkpoint's root any more, also when nothing is picked.
-func (l *Log) Extract(c *watchlist.AuditCheckpoint, pick, trim func(*watchlist.AuditEvent) bool) ([]Proved, error) {
-	events, err := l.Read(c.First, int(c.Last-c.First)+1)
-	if err != nil {
-		return nil, err
-	}
-	if root, _, err := l.HashRange(c.First, c.Last); err != nil || !bytes.Equal(root, c.Root) {
-		return nil, errors.Join(newMismatch(c), err)
-	}
-	var seqs []uint64
-	for i := range slices.Backward(events) {
-		if pick(&events[i]) {
-			seqs = append(seqs, events[i].Seq)
-		}
-	}
-	slices.Reverse(seqs)
-	return l.Prove(c, seqs, trim)
 }

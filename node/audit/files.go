@@ -7,6 +7,8 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
+
+	"vigie/internal/wrap"
 )
 
 // File is one file of a copy of a log.
@@ -19,10 +21,7 @@ type File struct {
 func newFile(dir, name string) File {
 	return File{name, func() ([]byte, error) {
 		b, err := readSectors(filepath.Join(dir, name))
-		if err != nil {
-			return nil, fmt.Errorf("read audit log: %w", err)
-		}
-		return b, nil
+		return b, wrap.Error(err, "read audit log")
 	}}
 }
 

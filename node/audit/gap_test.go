@@ -11,7 +11,6 @@ import (
 
 	"vigie/cluster/store/seal"
 	"vigie/internal/testkit"
-	"vigie/node/audit/tamper"
 	"vigie/watchlist"
 )
 
@@ -83,7 +82,7 @@ func (w twins) mend(l *Log) {
 
 func TestFlippedByteCostsOneEventAtMost(t *testing.T) {
 	w := newTwins(t)
-	_, missed, err := tamper.Flip(w.dir, func(string) bool {
+	_, missed, err := flipEachByte(w.dir, func(string) bool {
 		l, _, err := openForReading(w.dir, w.key)
 		w.check(err)
 		lost := w.countLost(l)
@@ -95,7 +94,7 @@ func TestFlippedByteCostsOneEventAtMost(t *testing.T) {
 }
 
 func TestDamagedLogGoesOnAndIsMended(t *testing.T) {
-	for _, change := range tamper.Changes() {
+	for _, change := range listFalsifications() {
 		t.Run(change.Name, func(t *testing.T) {
 			w := newTwins(t)
 			w.check(change.Do(w.dir))

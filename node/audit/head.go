@@ -9,6 +9,7 @@ import (
 	"os"
 	"path/filepath"
 
+	"vigie/cluster/store/disk"
 	"vigie/watchlist"
 )
 
@@ -103,7 +104,7 @@ func (h *headFile) write(p position) error {
 	slot := make([]byte, 0, slotLen)
 	slot = frame(slot, sealed)[:slotLen]
 	if _, err := h.f.WriteAt(slot, h.slot*slotLen); err != nil {
-		return fmt.Errorf("writing the audit head: %w", diskError(err))
+		return fmt.Errorf("writing the audit head: %w", disk.MarkFull(err))
 	}
 	if err := h.f.Sync(); err != nil {
 		return fmt.Errorf("syncing the audit head: %w", err)

@@ -14,6 +14,7 @@ import (
 	"sync/atomic"
 	"time"
 
+	"vigie/cluster/store/disk"
 	"vigie/internal/wait"
 )
 
@@ -91,7 +92,7 @@ func (l *Log) updateRuns(p Part, isClosed bool) (runs []*run, isBuilt bool, err 
 	}
 	l.removeRuns(next, p.Last)
 	if err := l.saveRun(r); err != nil {
-		return runs, true, fmt.Errorf("write the audit index: %w", diskError(err))
+		return runs, true, fmt.Errorf("write the audit index: %w", disk.MarkFull(err))
 	}
 	l.index.setRuns(append(slices.Clone(*l.index.runs.Load()), r))
 	return append(runs, r), true, nil

@@ -11,6 +11,7 @@ import (
 	"sync/atomic"
 	"time"
 
+	"vigie/cluster/store/disk"
 	"vigie/watchlist"
 )
 
@@ -116,7 +117,7 @@ func Open(dir string, opt Options) (*Log, error) {
 		opt.Ready = func() error { return nil }
 	}
 	if err := os.MkdirAll(dir, 0o700); err != nil {
-		return nil, fmt.Errorf("making the audit folder: %w", diskError(err))
+		return nil, fmt.Errorf("making the audit folder: %w", disk.MarkFull(err))
 	}
 	l := &Log{
 		dir: dir, opt: opt,
@@ -134,9 +135,6 @@ func Open(dir string, opt Options) (*Log, error) {
 
 // TrustClock lets the time of the next event fall by less than a day, after a person has said that the clock is right.
 func (l *Log) TrustClock() { l.clockTrusted.Store(true) }
-
-// Cut is how many bytes of an unacknowledged record Open removed.
-func (l *Log) Cut() int64 { return l.cut }
 
 // Count is the number of the last durable event.
 func (l *Log) Count() uint64 {

@@ -12,6 +12,7 @@ import (
 	"slices"
 	"time"
 
+	"vigie/cluster/store/disk"
 	"vigie/internal/durable"
 	"vigie/internal/wait"
 )
@@ -162,7 +163,7 @@ func (l *Log) replaceFile(first uint64, change func(*content) bool) (Part, error
 	}
 	f, err := replaceOpen(path, data)
 	if err != nil {
-		return Part{}, fmt.Errorf("writing an audit segment anew: %w", diskError(err))
+		return Part{}, fmt.Errorf("writing an audit segment anew: %w", disk.MarkFull(err))
 	}
 	if isTail {
 		f = l.swapTail(f, int64(len(data)))
@@ -213,7 +214,7 @@ func keepDamaged(path string) error {
 		err = durable.WriteFile(fmt.Sprintf("%s.%.4x%s", path, sha256.Sum256(data), damagedSuffix), data, 0o600)
 	}
 	if err != nil {
-		return fmt.Errorf("keeping a damaged audit segment: %w", diskError(err))
+		return fmt.Errorf("keeping a damaged audit segment: %w", disk.MarkFull(err))
 	}
 	return nil
 }

@@ -2,13 +2,13 @@ package audit
 
 import (
 	"bytes"
-	"errors"
 	"fmt"
 
 	"github.com/transparency-dev/merkle/compact"
 	"github.com/transparency-dev/merkle/proof"
 	"github.com/transparency-dev/merkle/rfc6962"
 
+	"vigie/internal/wrap"
 	"vigie/watchlist"
 )
 
@@ -27,34 +27,7 @@ type Page struct {
 // Canonical gives the bytes of an event that chain and tree are over.
 func Canonical(ev watchlist.AuditEvent) ([]byte, error) {
 	b, err := encMode.Marshal(ev)
-	if err != nil {
-		return nil, fmt.Errorf("encoding an audit event: %w", err)
-	}
-	return b, nil
-}
-
-// NewPage makes the tree over events as Read gives them, one at least. It checks that each
-// is chained to the one before, and fails with a *CorruptError otherwise.
-func NewPage(events []watchlist.AuditEvent) (*Page, error) {
-	if len(events) == 0 {
-		return nil, errors.New("a page of the audit log has one event at least")
-	}
-	head := events[0].Prev
-	var leaves [][]byte
-	for _, ev := range events {
-		b, err := Canonical(ev)
-		if err != nil {
-			return nil, err
-		}
-		if !bytes.Equal(ev.Prev, head) {
-			return nil, &CorruptError{Seq: ev.Seq, Reason: "the event is not chained to the one before"}
-		}
-		head = chain(ev.Prev, b)
-		leaves = append(leaves, rfc6962.DefaultHasher.HashLeaf(b))
-	}
-	p := newTree(events[0].Seq, leaves)
-	p.Head = head
-	return p, nil
+	return b, wrap.Error(err, "encoding an audit event")
 }
 
 // newTree makes the tree over hashes that are numbered from first on.
@@ -75,10 +48,7 @@ func (p *Page) hasRoot(want []byte) bool {
 // Root is the root of the tree.
 func (p *Page) Root() ([]byte, error) {
 	h, err := p.tree.GetRootHash(nil)
-	if err != nil {
-		return nil, fmt.Errorf("hashing audit events: %w", err)
-	}
-	return h, nil
+	return h, wrap.Error(err, "hashing audit events")
 }
 
 // Proof gives the hashes by which Proved.Check finds that an event is on the page.

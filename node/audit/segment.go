@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"os"
 
+	"vigie/cluster/store/disk"
 	"vigie/internal/durable"
 	"vigie/watchlist"
 )
@@ -165,7 +166,7 @@ func (l *Log) begin(first uint64) error {
 	path := segmentPath(l.dir, first)
 	f, err := l.make(path)
 	if err != nil {
-		return fmt.Errorf("making an audit segment: %w", diskError(err))
+		return fmt.Errorf("making an audit segment: %w", disk.MarkFull(err))
 	}
 	_, err = f.Write(buf)
 	if err == nil {
@@ -175,7 +176,7 @@ func (l *Log) begin(first uint64) error {
 		err = durable.SyncDir(l.dir)
 	}
 	if err != nil {
-		return errors.Join(fmt.Errorf("writing an audit segment: %w", diskError(err)), f.Close(), os.Remove(path))
+		return errors.Join(fmt.Errorf("writing an audit segment: %w", disk.MarkFull(err)), f.Close(), os.Remove(path))
 	}
 	l.f, l.off = f, int64(len(buf))
 	l.mu.Lock()

@@ -79,10 +79,7 @@ func (u *Buffer) Append(ctx context.Context, ev watchlist.AuditEvent) (uint64, e
 func (u *Buffer) Run(ctx context.Context) {
 	for ctx.Err() == nil {
 		u.flush()
-		select {
-		case <-wait.NextBeat(flushInterval):
-		case <-ctx.Done():
-		}
+		wait.Beat(ctx, flushInterval)
 	}
 	if left := u.flush(); left > 0 {
 		u.log.Error("SEARCHES WILL NEVER BE IN THE AUDIT LOG: the node stops and it can't be written", "event", "unrecorded_lost", "count", left)

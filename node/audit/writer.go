@@ -7,9 +7,9 @@ import (
 	"fmt"
 	"runtime/debug"
 	"slices"
-	"syscall"
 	"time"
 
+	"vigie/cluster/store/disk"
 	"vigie/internal/wait"
 	"vigie/watchlist"
 )
@@ -194,10 +194,10 @@ func (l *Log) store(buf []byte) error {
 
 func (l *Log) put(buf []byte) error {
 	if _, err := l.f.WriteAt(buf, l.off); err != nil {
-		return fmt.Errorf("writing audit events: %w", diskError(err))
+		return fmt.Errorf("writing audit events: %w", disk.MarkFull(err))
 	}
 	if err := l.f.Sync(); err != nil {
-		return fmt.Errorf("syncing audit events: %w", diskError(err))
+		return fmt.Errorf("syncing audit events: %w", disk.MarkFull(err))
 	}
 	return nil
 }
@@ -211,7 +211,7 @@ func (l *Log) settle() error {
 	err := errors.Join(l.f.Truncate(l.off), l.f.Sync())
 	end(err)
 	if err != nil {
-		return fmt.Errorf("taking audit events back: %w", diskError(err))
+		return fmt.Errorf("taking audit events back: %w", disk.MarkFull(err))
 	}
 	l.unsettled = false
 	l.setAside(l.f)
@@ -259,12 +259,4 @@ func (l *Log) writeHead(hf *headFile) {
 	if err := hf.write(p); err != nil {
 		l.opt.Logger.Error("audit log: the head could not be written", "error", err)
 	}
-}
-
-// diskError adds watchlist.ErrDiskFull to errors that mean it.
-func diskError(err error) error {
-	if errors.Is(err, syscall.ENOSPC) || errors.Is(err, syscall.EDQUOT) {
-		return errors.Join(watchlist.ErrDiskFull, err)
-	}
-	return err
 }

@@ -1,6 +1,7 @@
 package config
 
 import (
+	"cmp"
 	"fmt"
 	"net"
 	"path/filepath"
@@ -235,12 +236,8 @@ func (c *Config) resolve() {
 	c.Faces.ModelsDir = abs(c.Faces.ModelsDir)
 	c.Match.Population = abs(c.Match.Population)
 	c.Faces.Second.resolve(abs)
-	if c.Advertise.API == "" {
-		c.Advertise.API = c.Listen.API
-	}
-	if c.Advertise.Cluster == "" {
-		c.Advertise.Cluster = c.Listen.Cluster
-	}
+	c.Advertise.API = cmp.Or(c.Advertise.API, c.Listen.API)
+	c.Advertise.Cluster = cmp.Or(c.Advertise.Cluster, c.Listen.Cluster)
 	c.SignIn.Provider.SecretFile, c.SignIn.Provider.CAFile = abs(c.SignIn.Provider.SecretFile), abs(c.SignIn.Provider.CAFile)
 	if c.origins = c.SignIn.Origins; len(c.origins) == 0 {
 		c.origins = listOrigins(&c.Advertise)

@@ -11,11 +11,11 @@ import (
 	"strings"
 	"sync"
 	"sync/atomic"
-	"syscall"
 
 	"github.com/fxamacker/cbor/v2"
 
 	"vigie/cluster/registry"
+	"vigie/cluster/store/disk"
 	"vigie/internal/durable"
 	"vigie/watchlist"
 )
@@ -188,10 +188,7 @@ func (j *Provisional) keep(p *watchlist.ProvisionalEntry) error {
 		return fmt.Errorf("sealing a provisional entry: %w", err)
 	}
 	if err := j.write(p.Entry.ID, sealed); err != nil {
-		if errors.Is(err, syscall.ENOSPC) || errors.Is(err, syscall.EDQUOT) {
-			err = errors.Join(watchlist.ErrDiskFull, err)
-		}
-		return fmt.Errorf("keeping a provisional entry: %w", err)
+		return fmt.Errorf("keeping a provisional entry: %w", disk.MarkFull(err))
 	}
 	return nil
 }

@@ -146,10 +146,7 @@ func (a *AlertCounter) tally(ctx context.Context, unchangedSince int64) (AlertCe
 				Owner: r.Kind.Value().Origin, Public: r.Making.Value().Source.IsPublic(),
 				Discreet: now.isDiscreet, Unchanged: now.isUnchanged,
 			}
-			if tallies[group] == nil {
-				tallies[group] = new(AlertTally)
-			}
-			last, tally = now, tallies[group]
+			last, tally = now, watchlist.GetOrMake(tallies, group, func() *AlertTally { return new(AlertTally) })
 		}
 		tally.Add(r)
 	}

@@ -13,6 +13,7 @@ import (
 	"sync/atomic"
 
 	"vigie/internal/lazyregexp"
+	"vigie/internal/wrap"
 	"vigie/models"
 	"vigie/watchlist"
 )
@@ -80,10 +81,7 @@ func (p *archiveDir) list() []archive {
 func (p *archiveDir) remove(x archive) error {
 	p.token <- struct{}{}
 	defer func() { <-p.token }()
-	if err := os.RemoveAll(p.folder(x)); err != nil {
-		return fmt.Errorf("remove a past gallery: %w", err)
-	}
-	return nil
+	return wrap.Error(os.RemoveAll(p.folder(x)), "remove a past gallery")
 }
 
 // prune removes the archives that no replay can reach any more, and the oldest ones beyond maxArchives.
@@ -135,9 +133,7 @@ func (m *Manager) Replay(ctx context.Context, q watchlist.ReplayQuery) (*watchli
 	if want == "" {
 		want = used
 		// No archive covers that index, so the history says which calibration was in force.
-		if v := watchlist.CalibrationAsOf(*m.history.Load(), q.AsOf); v != "" {
-			want = v
-		}
+		want = cmp.Or(watchlist.CalibrationAsOf(*m.history.Load(), q.AsOf), want)
 		lost = q.AsOf <= m.since.Load() && m.since.Load() > 0
 	}
 	if want != used || lost {

@@ -196,9 +196,7 @@ func (m *Manager) awaitStamped(ctx context.Context, index uint64) error {
 	tick := time.NewTicker(time.Millisecond)
 	defer tick.Stop()
 	for m.stamped() < index {
-		select {
-		case <-tick.C:
-		case <-ctx.Done():
+		if !wait.Until(ctx, tick.C) {
 			return ctx.Err()
 		}
 	}

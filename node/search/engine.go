@@ -15,6 +15,7 @@ import (
 	"vigie/cluster/store/seal"
 	"vigie/index/face/kernel"
 	"vigie/internal/hint"
+	"vigie/internal/wrap"
 	"vigie/matcher/face"
 	"vigie/matcher/face/apart"
 	"vigie/matcher/face/dlib"
@@ -170,10 +171,7 @@ func OpenPopulation(path string, key *seal.Key) (*population.Population, error) 
 	}
 	defer f.Close()
 	held, err := population.Read(f, key)
-	if err != nil {
-		return nil, fmt.Errorf("%s: %w", path, err)
-	}
-	return held, nil
+	return held, wrap.Error(err, path)
 }
 
 // Kernel returns the search kernel that match.kernel names. "auto" is the fastest kernel that this CPU can run.

@@ -6,6 +6,7 @@ import (
 	"path/filepath"
 
 	"vigie/internal/hint"
+	"vigie/internal/wrap"
 	"vigie/matcher/face/onnx"
 	"vigie/models"
 	"vigie/node/config"
@@ -74,8 +75,5 @@ func LoadCalibration(path string) (*models.Calibration, error) {
 	}
 	defer f.Close()
 	c, err := models.LoadCalibration(f)
-	if err != nil {
-		return nil, fmt.Errorf("%s: %w", path, err)
-	}
-	return c, nil
+	return c, wrap.Error(err, path)
 }

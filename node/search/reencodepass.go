@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"vigie/internal/wait"
+	"vigie/internal/wrap"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 )
@@ -134,8 +135,6 @@ func (w *Reencoder) record(ctx context.Context, items []command.ReencodeEntry, o
 	if w.Rates {
 		event.Models, event.Changes = nil, []string{"quality_scores=" + strconv.Itoa(faces)}
 	}
-	if _, err := w.Audit(context.WithoutCancel(ctx), event); err != nil {
-		return fmt.Errorf("record the re-encoding in the audit log: %w", err)
-	}
-	return nil
+	_, err := w.Audit(context.WithoutCancel(ctx), event)
+	return wrap.Error(err, "record the re-encoding in the audit log")
 }

@@ -36,10 +36,7 @@ func (s Galleries) Each(f func(*Manager) error) (err error) {
 
 // Templates returns the number of templates that a probe is compared with.
 func (s Galleries) Templates() (n int) {
-	for _, m := range s.All() {
-		n += m.Stats().Templates
-	}
-	return n
+	return watchlist.Sum(s.All(), func(m *Manager) int { return m.Stats().Templates })
 }
 
 // Start starts the managers. Every space of First gets a matcher that is configured as base, plus that space's

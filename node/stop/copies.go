@@ -146,10 +146,7 @@ func (r *replicator) copyToAll(ctx context.Context, own versions) error {
 	errs := make([]error, len(others))
 	var sending sync.WaitGroup
 	for i, m := range others {
-		if r.confirmed[m.ID] == nil {
-			r.confirmed[m.ID] = versions{}
-		}
-		confirmed := r.confirmed[m.ID]
+		confirmed := watchlist.GetOrMake(r.confirmed, m.ID, func() versions { return versions{} })
 		maps.DeleteFunc(confirmed, func(id watchlist.AdjudicationID, v version) bool { return own[id] != v })
 		if isKeeper := m.Role == watchlist.NodeVoter || (!hasVoter && i == 0); r.Reachable(m.ID) {
 			sending.Go(func() { errs[i] = r.copyTo(ctx, m.ID, isKeeper, own, confirmed) })

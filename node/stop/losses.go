@@ -17,10 +17,7 @@ func wasEverAttached(a *watchlist.Adjudication) bool { return a.AttachedSteps > 
 
 // reportLosses looks for the traveller of each hit that had one, and that this node lacks. locate reports those that nobody has.
 func (s *Referrals) reportLosses(ctx context.Context) error {
-	isHeld := map[watchlist.AdjudicationID]bool{}
-	for _, f := range s.Store.list() {
-		isHeld[f.record] = true
-	}
+	isHeld := watchlist.NewSetBy(s.Store.list(), func(f file) watchlist.AdjudicationID { return f.record })
 	for q := (watchlist.AdjudicationQuery{Limit: 256}); ; {
 		records, err := s.Replicated.Adjudications(q)
 		if err != nil || len(records) == 0 {

@@ -104,9 +104,7 @@ func (o *Outbox) Run(ctx context.Context) {
 		tasks.Go(func() { o.forwardToHome(ctx) })
 	}
 	for {
-		select {
-		case <-o.wake:
-		case <-ctx.Done():
+		if !wait.Until(ctx, o.wake) {
 			return
 		}
 		for wait.Sleep(ctx, interval) == nil {

@@ -70,10 +70,7 @@ func (o *Outbox) queueIfMended(g audit.Gap) bool {
 
 // queue adds items that were read back from the log.
 func (o *Outbox) queue(items []item) {
-	var findings []watchlist.Finding
-	for _, x := range items {
-		findings = append(findings, x.findings...)
-	}
+	findings := watchlist.FlatMap(items, func(x item) []watchlist.Finding { return x.findings })
 	o.mu.Lock()
 	defer o.mu.Unlock()
 	o.records.Backlog.Add(findings)

@@ -298,10 +298,7 @@ func (r *ReleaseSearcher) findLeadsByFace(
 	if len(photos) == 0 {
 		return nil
 	}
-	var probe watchlist.Probe
-	if len(papers) > 0 {
-		probe = papers[len(papers)-1]
-	}
+	probe := watchlist.Last(papers)
 	probe.Photos = photos
 	_, err := r.findLeads(ctx, event, stop, []watchlist.Probe{probe}, found)
 	if _, isRefused := errors.AsType[*watchlist.FaceError](err); isRefused || errors.Is(err, watchlist.ErrFaceSearchOff) {

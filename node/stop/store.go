@@ -15,6 +15,7 @@ import (
 
 	"vigie/cluster/member/transport"
 	"vigie/cluster/registry"
+	"vigie/cluster/store/disk"
 	"vigie/internal/durable"
 	"vigie/internal/wait"
 	"vigie/watchlist"
@@ -208,10 +209,7 @@ func (s *Store) add(a *watchlist.Attachment) error {
 		return fmt.Errorf("%d attachments wait for a decision: %w", undecided, watchlist.ErrOverloaded)
 	}
 	f := file{record: a.Record, at: a.At}
-	err := s.write(f, a)
-	if errors.Is(err, syscall.ENOSPC) || errors.Is(err, syscall.EDQUOT) {
-		err = errors.Join(watchlist.ErrDiskFull, err)
-	}
+	err := disk.MarkFull(s.write(f, a))
 	if _, statErr := os.Stat(s.path(f)); statErr == nil { // A file whose folder could not be synced must be erased too.
 		s.files[a.Record] = f
 	}

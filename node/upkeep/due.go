@@ -32,11 +32,8 @@ func (s *Retention) ListDue(period time.Duration) (due command.Erase, total int,
 
 // findNeeded returns the items that their owner may have to list again: he has that task, or a post here or abroad still has the person.
 func findNeeded(reg *registry.Store, now int64) (map[watchlist.EntryID]bool, error) {
-	isNeeded := map[watchlist.EntryID]bool{}
 	relistings, errRelistings := reg.Relistings(now)
-	for _, task := range relistings {
-		isNeeded[task.Entry] = true
-	}
+	isNeeded := watchlist.NewSetBy(relistings, func(task lifecycle.RuledOut) watchlist.EntryID { return task.Entry })
 	records, errRecords := reg.Adjudications(watchlist.AdjudicationQuery{
 		From: watchlist.AdjudicationPlace{Index: math.MaxUint64}, Newest: true, ChangedSince: now - watchlist.WatchHit, Limit: math.MaxInt32,
 		Unfinished: true,

@@ -8,6 +8,7 @@ import (
 	"sync/atomic"
 	"time"
 
+	"vigie/internal/wait"
 	"vigie/node/config"
 )
 
@@ -60,10 +61,8 @@ func (o *OwnCertificate) describeProblem(now time.Time) string {
 // ReloadOn reads the files again at each signal, until ctx ends.
 func (o *OwnCertificate) ReloadOn(ctx context.Context, signals <-chan os.Signal, log *slog.Logger) {
 	for {
-		select {
-		case <-ctx.Done():
+		if !wait.Until(ctx, signals) {
 			return
-		case <-signals:
 		}
 		switch err := o.Load(time.Now()); {
 		case err != nil:

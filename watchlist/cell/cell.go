@@ -6,6 +6,8 @@ import (
 	"unicode"
 
 	"golang.org/x/text/unicode/norm"
+
+	"vigie/watchlist"
 )
 
 // Error says why a text was not read, or what is doubtful about its reading, and what to do.
@@ -49,11 +51,7 @@ func key(text string) string {
 
 // makeSet returns the keys of phrases that are separated by commas.
 func makeSet(phrases string) map[string]bool {
-	set := map[string]bool{}
-	for phrase := range strings.SplitSeq(phrases, ",") {
-		set[key(phrase)] = true
-	}
-	return set
+	return watchlist.NewSetBy(strings.Split(phrases, ","), key)
 }
 
 // placeholders are what people and programs write for "nothing". The empty key stands for mere punctuation, such as - or ?.

@@ -1,8 +1,6 @@
 package command
 
 import (
-	"crypto/sha256"
-	"encoding/hex"
 	"slices"
 
 	"vigie/watchlist"
@@ -41,8 +39,7 @@ type AuthorityDrop struct {
 
 // AuthorityName names an authority by its certificate (DER), as in watchlist.Member.Trusts.
 func AuthorityName(cert []byte) string {
-	h := sha256.Sum256(cert)
-	return hex.EncodeToString(h[:])
+	return watchlist.Digest(cert)
 }
 
 // Awaited lists the members that hold up the next step of replacing the authority: first

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"slices"
 
+	"vigie/internal/wrap"
 	"vigie/watchlist"
 )
 
@@ -175,10 +176,7 @@ func (o Op) check() error {
 // a forwarding node.
 func (r Result) Encode() ([]byte, error) {
 	b, err := Marshal(r)
-	if err != nil {
-		return nil, fmt.Errorf("encode result: %w", err)
-	}
-	return b, nil
+	return b, wrap.Error(err, "encode result")
 }
 
 // DecodeResult reads the bytes of Result.Encode, as strictly as Decode.

@@ -81,7 +81,7 @@ func (r Ratchet) AcceptTable(table []byte) error {
 
 // AcceptBucket verifies one bucket of Head's state by itself and gives its number and
 // its records, all of them and in the order of their ids: after SkipTo, or to repair a
-// state that does not agree with Head although all of its leaves are there. proof is Live.Proof, or nil
+// state that does not agree with Head although all of its leaves are there. proof is TableProver.Proof, or nil
 // with a table that AcceptTable has verified.
 func (r Ratchet) AcceptBucket(c *Codec, b []byte, keys ContentKeys, proof [][]byte, table []byte) (bucket int, records []Change, err error) {
 	h, ok := r.head()

@@ -6,9 +6,10 @@ import (
 	"strconv"
 	"strings"
 
-	"vigie/watchlist"
-
 	"golang.org/x/mod/sumdb/note"
+
+	"vigie/internal/wrap"
+	"vigie/watchlist"
 )
 
 // The limits of a certificate.
@@ -82,10 +83,7 @@ func signNote[T interface{ Text() string }](what, text string, parse func(string
 		return nil, fmt.Errorf("sign %s: it reads back as another one", what)
 	}
 	b, err := note.Sign(&note.Note{Text: text}, signers...)
-	if err != nil {
-		return nil, fmt.Errorf("sign %s: %w", what, err)
-	}
-	return b, nil
+	return b, wrap.Errorf(err, "sign %s", what)
 }
 
 func parseCertificate(text string) (Certificate, error) {

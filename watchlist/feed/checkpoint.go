@@ -10,6 +10,9 @@ import (
 	"strings"
 
 	"golang.org/x/mod/sumdb/note"
+
+	"vigie/internal/wrap"
+	"vigie/watchlist"
 )
 
 // maxNote is the most bytes of a signed note.
@@ -160,13 +163,9 @@ func openNote(b []byte, keys []string) (text string, signed []string, err error)
 	if len(b) > maxNote {
 		return "", nil, reject(Malformed, "note too long")
 	}
-	var list []note.Verifier
-	for _, k := range keys {
-		v, err := note.NewVerifier(k)
-		if err != nil {
-			return "", nil, reject(Malformed, "key")
-		}
-		list = append(list, v)
+	list, err := watchlist.TryMap(keys, note.NewVerifier)
+	if err != nil {
+		return "", nil, reject(Malformed, "key")
 	}
 	n, err := note.Open(b, note.VerifierList(list...))
 	if err != nil {
@@ -184,13 +183,9 @@ func openNote(b []byte, keys []string) (text string, signed []string, err error)
 // Cosign adds a cosigner's signature to a checkpoint that it has verified, and keeps
 // those that are there. keys are the verifier keys of all signatures to keep.
 func Cosign(signed []byte, keys []string, cosigner note.Signer) ([]byte, error) {
-	var list []note.Verifier
-	for _, k := range keys {
-		v, err := note.NewVerifier(k)
-		if err != nil {
-			return nil, reject(Malformed, "key")
-		}
-		list = append(list, v)
+	list, err := watchlist.TryMap(keys, note.NewVerifier)
+	if err != nil {
+		return nil, reject(Malformed, "key")
 	}
 	if len(signed) > maxNote {
 		return nil, reject(Malformed, "note too long")
@@ -200,8 +195,5 @@ func Cosign(signed []byte, keys []string, cosigner note.Signer) ([]byte, error) 
 		return nil, reject(BadSignature, "")
 	}
 	b, err := note.Sign(n, cosigner)
-	if err != nil {
-		return nil, fmt.Errorf("cosign: %w", err)
-	}
-	return b, nil
+	return b, wrap.Error(err, "cosign")
 }

@@ -5,10 +5,11 @@ import (
 	"crypto/sha256"
 	"encoding/binary"
 	"errors"
-	"fmt"
 	"hash"
 	"io"
 	"slices"
+
+	"vigie/internal/wrap"
 )
 
 // A container is one file that holds what the network would give, for a courier. It is
@@ -78,10 +79,8 @@ func NewContainerWriter(w io.Writer) (*ContainerWriter, error) {
 
 func (c *ContainerWriter) write(b []byte) error {
 	c.sum.Write(b)
-	if _, err := c.w.Write(b); err != nil {
-		return fmt.Errorf("write container: %w", err)
-	}
-	return nil
+	_, err := c.w.Write(b)
+	return wrap.Error(err, "write container")
 }
 
 // follows reports whether a part of type t may come after one of type last.

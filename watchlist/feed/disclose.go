@@ -23,49 +23,6 @@ type Disclosure struct {
 	Others [][]byte
 }
 
-// Disclose opens one withheld group of the entry that PublishEntry made a leaf of. s are
-// the salts of the leaf's epoch.
-func Disclose(s *Salts, l Leaf, e *watchlist.Entry, g sharing.Groups) (Disclosure, error) {
-	// The leaf does not say whether the entry was published with its objects and its link.
-	for _, version := range []uint8{BodiesV9, BodiesV8, BodiesV7, BodiesV5} {
-		for _, lacking := range []Extras{0, ExtraPerson, ExtraObjects} {
-			if d, err := disclose(s, l, (ExtrasFor(s.feed, version) &^ lacking).limit(e), g); err == nil {
-				return d, nil
-			}
-		}
-	}
-	return disclose(s, l, ExtrasFor(s.feed, BodiesV2).limit(e), g)
-}
-
-func disclose(s *Salts, l Leaf, e *watchlist.Entry, g sharing.Groups) (Disclosure, error) {
-	n := groupNumber(g)
-	if n < 0 || l.Type != Put || l.Groups.Has(g) || string(e.ID) != l.Record || e.Revision != l.Revision {
-		return Disclosure{}, errors.New("disclose: not a withheld group of this leaf")
-	}
-	b, err := EntryBodies(e)
-	if err != nil {
-		return Disclosure{}, err
-	}
-	_, salts, err := s.of(l.Record, l.Revision, l.Groups)
-	if err != nil {
-		return Disclosure{}, err
-	}
-	d := Disclosure{Leaf: l, Group: g, Salt: salts[n], Body: b[n]}
-	for i, one := range sharing.Each() {
-		if one != g {
-			d.Others = append(d.Others, digest(one, salts[i], b[i]))
-		}
-	}
-	h, err := l.Hash()
-	if err != nil {
-		return Disclosure{}, err
-	}
-	if d.Verify(h) != nil {
-		return Disclosure{}, errors.New("disclose: the entry is not the one that was published")
-	}
-	return d, nil
-}
-
 // Verify checks a disclosure against the hash of the leaf that the receiver holds.
 func (d Disclosure) Verify(leafHash []byte) error {
 	h, err := d.Leaf.Hash()

@@ -110,7 +110,7 @@ func TestReportTravels(t *testing.T) {
 func TestDisclosure(t *testing.T) {
 	o, e := newOrigin(t, testFeed), person(3)
 	p := o.put(e, toMali)
-	d, err := feed.Disclose(o.salts, p.Leaf, e, sharing.Case)
+	d, err := p.Keep().Disclose(e, sharing.Case)
 	must(t, err)
 	must(t, d.Verify(p.Hash))
 	bad := d
@@ -124,10 +124,10 @@ func TestDisclosure(t *testing.T) {
 	}
 	changed := person(3)
 	changed.Facts = "written after the fact"
-	if _, err := feed.Disclose(o.salts, p.Leaf, changed, sharing.Case); err == nil {
+	if _, err := p.Keep().Disclose(changed, sharing.Case); err == nil {
 		t.Error("disclosed what was not published")
 	}
-	if _, err := feed.Disclose(o.salts, p.Leaf, e, sharing.Identity); err == nil {
+	if _, err := p.Keep().Disclose(e, sharing.Identity); err == nil {
 		t.Error("disclosed a shown group")
 	}
 }

@@ -227,14 +227,3 @@ func ReadBoxHead(b []byte) (head BoxHead, ok bool) {
 	h, _, err := parseHeader(b)
 	return BoxHead{First: h.first, Count: h.count, Plain: h.plain}, err == nil
 }
-
-// Plain gives what a box holds, packed bytes undone and nothing of it verified: for who
-// wants to see what travels.
-func (c *Codec) Plain(b []byte, feed ID, keys ContentKeys) ([]byte, error) {
-	h, _, err := parseHeader(b)
-	if err != nil {
-		return nil, err
-	}
-	_, plain, err := c.open(b, h.kind, feed, keys)
-	return plain, err
-}

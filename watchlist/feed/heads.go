@@ -13,6 +13,7 @@ import (
 	"github.com/transparency-dev/merkle/rfc6962"
 	"golang.org/x/mod/sumdb/note"
 
+	"vigie/internal/wrap"
 	"vigie/watchlist"
 )
 
@@ -68,10 +69,7 @@ func (h Heads) Sign(s note.Signer) ([]byte, error) {
 		return nil, errors.New("sign heads: they don't read back")
 	}
 	b, err := note.Sign(&note.Note{Text: h.Text()}, s)
-	if err != nil {
-		return nil, fmt.Errorf("sign heads: %w", err)
-	}
-	return b, nil
+	return b, wrap.Error(err, "sign heads")
 }
 
 func parseHeads(text string) (Heads, error) {
@@ -204,10 +202,7 @@ func Cosigned(b []byte, keys []string, partner []byte, country watchlist.Country
 	if err != nil {
 		return Checkpoint{}, err
 	}
-	var theirs []string
-	for _, k := range cert.Keys {
-		theirs = append(theirs, k.Key)
-	}
+	theirs := watchlist.Map(cert.Keys, func(k FeedKey) string { return k.Key })
 	if _, _, err := openNote(b, theirs); err != nil {
 		return Checkpoint{}, reject(BadSignature, "cosignature")
 	}

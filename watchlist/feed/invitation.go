@@ -5,7 +5,6 @@ import (
 	"crypto/sha256"
 	"crypto/x509"
 	"encoding/base64"
-	"encoding/hex"
 	"errors"
 	"fmt"
 	"strings"
@@ -48,8 +47,7 @@ func (i *Invitation) Secret() (key ed25519.PrivateKey, spki string, err error) {
 	if err != nil {
 		return nil, "", fmt.Errorf("invitation: %w", err)
 	}
-	sum := sha256.Sum256(der)
-	return key, hex.EncodeToString(sum[:]), nil
+	return key, watchlist.Digest(der), nil
 }
 
 // Text is the invitation in one word.

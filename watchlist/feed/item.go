@@ -115,10 +115,7 @@ func (it Item) openPut(c *Change) error {
 	if !shown.Valid() || (shown == sharing.All) != (len(it.Withheld) == 0) || shown != sharing.All && len(it.Withheld) != sha256.Size {
 		return reject(BadRecord, "groups")
 	}
-	size := 0
-	for _, b := range it.Bodies {
-		size += len(b)
-	}
+	size := watchlist.Sum(it.Bodies, func(b []byte) int { return len(b) })
 	if size > maxPlainItem {
 		return reject(BadRecord, "longer than a record can be")
 	}

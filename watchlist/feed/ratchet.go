@@ -4,6 +4,8 @@ import (
 	"bytes"
 	"crypto/sha256"
 	"slices"
+
+	"vigie/watchlist"
 )
 
 // maxRatchet is the most bytes of an encoded Ratchet.
@@ -88,11 +90,7 @@ func (r Ratchet) HeadCheckpoint() (c Checkpoint, ok bool) { return r.head() }
 
 // keyList gives the keys of the certificate in force.
 func (r Ratchet) keyList() []string {
-	out := make([]string, len(r.Keys))
-	for i, k := range r.Keys {
-		out[i] = k.Key
-	}
-	return out
+	return watchlist.Map(r.Keys, func(k FeedKey) string { return k.Key })
 }
 
 // AcceptCertificate takes over a newer certificate. When the key that signed Head is

@@ -112,38 +112,6 @@ func (l *Live) Records(bucket int) []string {
 	return out
 }
 
-// Apply takes over a verified change.
-func (l *Live) Apply(c Change) {
-	switch {
-	case c.Elided:
-	case c.Leaf.Type == Put:
-		l.Put(c.Leaf.Record, c.Hash)
-	case c.Leaf.Type == Tombstone:
-		l.Drop(c.Leaf.Record)
-	}
-}
-
-// Replace makes a bucket hold exactly the records of a verified one, and gives the
-// ids that it held besides: those are no longer live at the origin.
-func (l *Live) Replace(bucket int, changes []Change) (gone []string) {
-	want := map[string]bool{}
-	for _, c := range changes {
-		want[c.Leaf.Record] = true
-	}
-	for _, r := range l.buckets[bucket] {
-		if id := r.record.Value(); !want[id] {
-			gone = append(gone, id)
-		}
-	}
-	for _, r := range gone {
-		l.Drop(r)
-	}
-	for _, c := range changes {
-		l.Put(c.Leaf.Record, c.Hash)
-	}
-	return gone
-}
-
 // Root is the state root: the Merkle root of the bucket hashes.
 func (l *Live) Root() []byte {
 	dirty := map[int]bool{}
@@ -173,28 +141,6 @@ func (l *Live) Table() []byte {
 	return bytes.Join(l.nodes[0], nil)
 }
 
-// Proof proves that a bucket's hash is in the state root: 12 hashes, from below.
-func (l *Live) Proof(bucket int) [][]byte {
-	l.Root()
-	out := make([][]byte, bucketLevels)
-	for level := range out {
-		out[level] = l.nodes[level][(bucket>>level)^1]
-	}
-	return out
-}
-
-// Differ gives the buckets whose hash is another in a verified table.
-func (l *Live) Differ(table []byte) []int {
-	l.Root()
-	var out []int
-	for b := range Buckets {
-		if !bytes.Equal(l.nodes[0][b], table[b*sha256.Size:(b+1)*sha256.Size]) {
-			out = append(out, b)
-		}
-	}
-	return out
-}
-
 // TableRoot is the state root of a table of bucket hashes.
 func TableRoot(table []byte) ([]byte, error) {
 	levels, err := tableLevels(table)
@@ -202,12 +148,6 @@ func TableRoot(table []byte) ([]byte, error) {
 		return nil, err
 	}
 	return levels[bucketLevels], nil
-}
-
-// TableProof is Live.Proof, from a table of bucket hashes. It hashes the whole table; use a
-// TableProver for more than one bucket.
-func TableProof(table []byte, bucket int) ([][]byte, error) {
-	return NewTableProver(table).Proof(bucket)
 }
 
 // TableProver proves buckets of a table of bucket hashes, which it hashes once. The table must not

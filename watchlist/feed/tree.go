@@ -10,6 +10,8 @@ import (
 	"github.com/transparency-dev/merkle/compact"
 	"github.com/transparency-dev/merkle/proof"
 	"github.com/transparency-dev/merkle/rfc6962"
+
+	"vigie/watchlist"
 )
 
 // ranges makes compact ranges with the hash of RFC 6962.
@@ -89,10 +91,7 @@ func (t *Tree) Root() ([]byte, error) { return rootOfRange(t.rng) }
 
 // Bytes is what the tree takes in memory, about.
 func (t *Tree) Bytes() (n int) {
-	for _, l := range t.levels {
-		n += cap(l)
-	}
-	return n
+	return watchlist.Sum(t.levels, func(l []byte) int { return cap(l) })
 }
 
 // Node gives the hash of the perfect subtree at a level (0: leaves) and index.

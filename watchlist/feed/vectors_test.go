@@ -106,7 +106,7 @@ func publish(t *testing.T, old vectors) (map[string][]byte, vectors) {
 		}
 		v.Leaves = append(v.Leaves, l)
 	}
-	d, err := feed.Disclose(o.salts, pubs[4].Leaf, person(3), sharing.Case)
+	d, err := pubs[4].Keep().Disclose(person(3), sharing.Case)
 	must(t, err)
 	x := newReceiver(t, o)
 	x.follow(o, 1)

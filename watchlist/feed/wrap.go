@@ -3,6 +3,8 @@ package feed
 import (
 	"crypto/hpke"
 	"fmt"
+
+	"vigie/internal/wrap"
 )
 
 // MaxWrapped is the most bytes of a wrapped content key.
@@ -48,10 +50,7 @@ func WrapKey(public []byte, feed ID, epoch uint64, generation uint32, key []byte
 		return nil, err
 	}
 	b, err := hpke.Seal(pub, kdf, aead, info, key)
-	if err != nil {
-		return nil, fmt.Errorf("wrap key: %w", err)
-	}
-	return b, nil
+	return b, wrap.Error(err, "wrap key")
 }
 
 // UnwrapKey opens a wrapped content key with the recipient's private key.

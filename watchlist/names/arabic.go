@@ -1,6 +1,9 @@
 package names
 
-import "strings"
+import (
+	"cmp"
+	"strings"
+)
 
 // consonants writes the letters of Arabic and Ajami script in Latin letters, as
 // the region's civil registers do (French-style for Mauritania): ذ ض ظ as d,
@@ -114,9 +117,7 @@ func arabicLatin(w []rune) (text, rich string) {
 		if strings.HasPrefix(s, "h") || s == "j" && i > 0 && w[i-1] == 'ت' {
 			long.WriteByte('.')
 		}
-		if a := ambiguous[r]; a != "" {
-			s = a
-		}
+		s = cmp.Or(ambiguous[r], s)
 		long.WriteString(s)
 	}
 	return b.String(), long.String()

@@ -226,9 +226,5 @@ func (t *Table) FamiliesOf(form string) []*Family {
 	if !ok {
 		return nil
 	}
-	var out []*Family
-	for _, n := range t.lookup(r) {
-		out = append(out, t.byNumber[n])
-	}
-	return out
+	return watchlist.Map(t.lookup(r), func(n uint16) *Family { return t.byNumber[n] })
 }

@@ -1,6 +1,7 @@
 package names
 
 import (
+	"slices"
 	"strings"
 
 	"golang.org/x/text/unicode/norm"
@@ -35,10 +36,8 @@ func nko(src []rune) []Raw {
 
 // presentation replaces Arabic presentation forms by the letters they show.
 func presentation(src []rune) []rune {
-	for _, r := range src {
-		if r >= 0xFB50 {
-			return []rune(norm.NFKC.String(string(src)))
-		}
+	if slices.ContainsFunc(src, func(r rune) bool { return r >= 0xFB50 }) {
+		return []rune(norm.NFKC.String(string(src)))
 	}
 	return src
 }

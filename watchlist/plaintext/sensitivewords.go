@@ -3,6 +3,8 @@ package plaintext
 import (
 	"strings"
 	"sync"
+
+	"vigie/watchlist"
 )
 
 // spoken are words after which the name of a people is that of its language.
@@ -52,8 +54,5 @@ func read() map[string][]*term {
 
 // words are those of a list, folded as a text is.
 func words(s string) (out []string) {
-	for _, w := range split(s) {
-		out = append(out, w.folded)
-	}
-	return out
+	return watchlist.Map(split(s), func(w word) string { return w.folded })
 }

@@ -84,11 +84,7 @@ func (r *Row) PlaceCells() []string {
 
 // Headers returns the headers above Cells.
 func (r *Row) Headers() []string {
-	headers := make([]string, len(r.table.columns))
-	for i, c := range r.table.columns {
-		headers[i] = c.Header
-	}
-	return headers
+	return watchlist.Map(r.table.columns, func(c Column) string { return c.Header })
 }
 
 // Text is the unread text of a cell: its Value, its Column, and the Dates that read it if it is a date.

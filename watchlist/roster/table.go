@@ -268,9 +268,7 @@ func (t *table) readBlock(list *List, opt *Options) error {
 		list.Language = cmp.Or(list.Language, language)
 	}
 	filled, hidden := 0, 0
-	for _, row := range t.rows {
-		filled += countFilled(row.Cells)
-	}
+	filled += watchlist.Sum(t.rows, func(row sheet.Row) int { return countFilled(row.Cells) })
 	t.detailed = filled > 2*len(t.rows)
 	if err := sheet.CheckCancelled(opt.Done); err != nil {
 		return err

@@ -10,6 +10,8 @@ import (
 	"unicode"
 
 	"github.com/xuri/excelize/v2"
+
+	"vigie/watchlist"
 )
 
 // cellValue is the text of a cell, and whether any of it is or was struck through.
@@ -81,10 +83,7 @@ func (r *Row) addNote(text string) {
 type rowsByLine map[int]*Row
 
 func (rows rowsByLine) getRow(line int) *Row {
-	if rows[line] == nil {
-		rows[line] = &Row{Line: line}
-	}
-	return rows[line]
+	return watchlist.GetOrMake(rows, line, func() *Row { return &Row{Line: line} })
 }
 
 // addRows appends rows to a sheet in the order of their lines.

@@ -6,6 +6,8 @@ import (
 	"strconv"
 
 	"github.com/xuri/excelize/v2"
+
+	"vigie/watchlist"
 )
 
 // unitsPerPoint converts the lengths of a drawing.
@@ -33,9 +35,7 @@ func readCellPictures(p *parts) map[string]pictureView {
 		values = append(values, l.byID[getItem(relations, parseIndex(relation)).get("id")])
 	}
 	metadata := p.parse("xl/metadata.xml")
-	for _, block := range metadata.findAll("rvb") {
-		blocks = append(blocks, getItem(values, parseIndex(block.get("i"))))
-	}
+	blocks = watchlist.Map(metadata.findAll("rvb"), func(block *node) string { return getItem(values, parseIndex(block.get("i"))) })
 	for i, block := range metadata.findChild("valueMetadata").findAll("bk") {
 		if part := getItem(blocks, parseIndex(block.find("rc").get("v"))); part != "" {
 			views[strconv.Itoa(i+1)] = pictureView{part: part}

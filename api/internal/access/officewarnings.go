@@ -26,10 +26,7 @@ func (k *Known) WarnOfAccount(role watchlist.Role, post, service string) (out []
 
 // ListFlags returns the services on which an administrator must decide.
 func (k *Known) ListFlags() (out []client.OfficeWarning) {
-	for _, service := range k.guests {
-		out = append(out, k.flagService(service)...)
-	}
-	return out
+	return watchlist.FlatMap(k.guests, k.flagService)
 }
 
 // IsFlagged reports whether an administrator must decide on the service of an account or key.

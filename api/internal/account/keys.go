@@ -2,8 +2,6 @@ package account
 
 import (
 	"context"
-	"crypto/sha256"
-	"encoding/hex"
 	"strconv"
 	"time"
 
@@ -137,8 +135,7 @@ func keyOut(k *watchlist.APIKey) client.APIKey {
 
 // deriveKeyID returns the id of a new API key: 16 hexadecimal digits, which are the same for every try of a request.
 func (h *Handler) deriveKeyID(c *request.Call, i request.Idempotency) string {
-	sum := sha256.Sum256([]byte(h.DeriveID(c, i, "key")))
-	return hex.EncodeToString(sum[:8])
+	return watchlist.Digest([]byte(h.DeriveID(c, i, "key")))[:16]
 }
 
 func describeKey(makers *account.KeyMakers, k watchlist.APIKey) client.APIKey {

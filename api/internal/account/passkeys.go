@@ -2,9 +2,7 @@ package account
 
 import (
 	"context"
-	"crypto/sha256"
 	"encoding/base64"
-	"encoding/hex"
 	"errors"
 	"log/slog"
 	"slices"
@@ -266,8 +264,7 @@ func (h *Handler) dropPasskey(ctx context.Context, user watchlist.UserID, handle
 
 // passkeyHandle returns a short name for a passkey, whose own id may have 1023 bytes.
 func passkeyHandle(id []byte) string {
-	h := sha256.Sum256(id)
-	return hex.EncodeToString(h[:8])
+	return watchlist.Digest(id)[:16]
 }
 
 func passkeysOut(keys []watchlist.Passkey) client.PasskeyList {

@@ -205,10 +205,7 @@ type dayCounts struct {
 
 func (d *dayCounts) ensurePost(name string) *postCounts {
 	name = d.names.unifySpelling(name)
-	if d.posts[name] == nil {
-		d.posts[name] = &postCounts{}
-	}
-	return d.posts[name]
+	return watchlist.GetOrMake(d.posts, name, func() *postCounts { return &postCounts{} })
 }
 
 // addCounts adds what happened at a time in Unix milliseconds. It returns the post, or nil if the time is outside the day.

@@ -3,8 +3,6 @@ package list
 import (
 	"bytes"
 	"context"
-	"crypto/sha256"
-	"encoding/hex"
 	"fmt"
 	"slices"
 	"strconv"
@@ -56,8 +54,7 @@ func (w *lineWriter) setFaces(
 }
 
 func hashPhoto(in *client.FaceInput) watchlist.BlobID {
-	sum := sha256.Sum256(in.Photo.Image)
-	return watchlist.BlobID(hex.EncodeToString(sum[:]))
+	return watchlist.BlobID(watchlist.Digest(in.Photo.Image))
 }
 
 // findOrMakeFace returns the stored face of a photo, or a new one with the given id. It encodes the photo only if neither its id nor

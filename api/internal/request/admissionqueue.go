@@ -6,6 +6,8 @@ import (
 	"slices"
 	"sync"
 	"time"
+
+	"vigie/watchlist"
 )
 
 // ErrBusy is the refusal of work that found no seat in time, or of a body that found no room.
@@ -106,11 +108,7 @@ func (q *Queue) enqueue(w *waiter) *flow {
 		q.flows = map[flowKey]*flow{}
 	}
 	key := flowKey{w.Account, w.IsBulk}
-	f := q.flows[key]
-	if f == nil {
-		f = &flow{key: key}
-		q.flows[key] = f
-	}
+	f := watchlist.GetOrMake(q.flows, key, func() *flow { return &flow{key: key} })
 	if len(f.waiting) == 0 {
 		f.due = q.turn + w.countTurns()
 	}

@@ -9,6 +9,7 @@ import (
 
 	"github.com/getkin/kin-openapi/openapi3"
 
+	"vigie/internal/wrap"
 	"vigie/node/account"
 	"vigie/watchlist"
 )
@@ -153,10 +154,7 @@ func readExtension(op *openapi3.Operation, name string, dst any) error {
 	if err == nil {
 		err = json.Unmarshal(b, dst)
 	}
-	if err != nil {
-		return fmt.Errorf("%s: %w", name, err)
-	}
-	return nil
+	return wrap.Error(err, name)
 }
 
 // CheckRoutes fails unless the served routes are exactly the contract's operations.

@@ -441,9 +441,7 @@ func (e *Error) buildProblem(trace string) client.Problem {
 	if e.measured != nil {
 		p.Measured = wire.MeasuredOut(*e.measured)
 	}
-	if e.MRZ != nil {
-		p.Mrz = *e.MRZ
-	}
+	p.Mrz = watchlist.ValueOf(e.MRZ)
 	if e.history != nil {
 		p.OldestIndex, p.NewestIndex = int64(e.history.Oldest), int64(e.history.Newest)
 	}

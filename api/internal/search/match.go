@@ -69,9 +69,7 @@ func (h *Handler) Match(ctx context.Context, req gen.MatchRequestObject) (gen.Ma
 	if err != nil {
 		return nil, convertMatchError(err, in)
 	}
-	if zone != nil {
-		out.Mrz = *zone
-	}
+	out.Mrz = watchlist.ValueOf(zone)
 	if hasChip(in.Chip) {
 		out.Chip = makeChipNotice()
 	}

@@ -201,17 +201,10 @@ func convertTasks(tasks []casefile.Task, travellers []casefile.Traveller) (out [
 		if i := slices.IndexFunc(travellers, func(t casefile.Traveller) bool { return t[0].IsSameTraveller(task.Stop) }); i >= 0 {
 			stop = travellers[i][0].ID
 		}
-		out[at].StopIds = addOnce(out[at].StopIds, string(stop))
-		out[at].EntryIds = addOnce(out[at].EntryIds, string(task.Stop.Alert.ID))
+		out[at].StopIds = watchlist.AppendMissing(out[at].StopIds, string(stop))
+		out[at].EntryIds = watchlist.AppendMissing(out[at].EntryIds, string(task.Stop.Alert.ID))
 	}
 	return out
-}
-
-func addOnce(list []string, id string) []string {
-	if slices.Contains(list, id) {
-		return list
-	}
-	return append(list, id)
 }
 
 // addIdentities adds the identity under which a confirmed traveller came, or that was noted with an object, for a person who may read

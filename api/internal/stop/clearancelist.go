@@ -3,8 +3,6 @@ package stop
 import (
 	"cmp"
 	"context"
-	"crypto/sha256"
-	"encoding/hex"
 	"encoding/json"
 	"errors"
 	"iter"
@@ -47,8 +45,7 @@ func (h *ClearanceLister) ListClearances(
 	if err := errors.Join(errItems, err); err != nil {
 		return nil, err
 	}
-	sum := sha256.Sum256(encoded)
-	out.Version = hex.EncodeToString(sum[:12])
+	out.Version = watchlist.Digest(encoded)[:24]
 	if out.Version == p.Seen {
 		out.Items, c.Event.Kind = out.Items[:0], "" // Nothing is disclosed.
 		return out, nil

@@ -1,6 +1,7 @@
 package stop
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
 	"fmt"
@@ -31,9 +32,7 @@ func (h *Handler) FollowAdjudications(
 	ctx context.Context, req gen.FollowAdjudicationsRequestObject,
 ) (gen.FollowAdjudicationsResponseObject, error) {
 	c, from := request.CallOf(ctx), req.Params.Since
-	if last := req.Params.LastEventID; last != "" {
-		from = last
-	}
+	from = cmp.Or(req.Params.LastEventID, from)
 	start, err := h.findStart(c, from)
 	if err != nil {
 		return nil, err

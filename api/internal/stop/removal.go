@@ -45,10 +45,7 @@ func (h *StopLister) listBeforeRemoval(c *request.Call, v access.Visibility, p c
 func (h *StopLister) ListAffectedStops(v access.Visibility, isAffected func(access.StopPlace) bool) (client.StopList, error) {
 	own := h.Node.Cluster.Origin()
 	cases, errCases := h.Source.readAll(false)
-	var stops []*casefile.Stop
-	for _, found := range cases {
-		stops = append(stops, found.Stops...)
-	}
+	stops := watchlist.FlatMap(cases, func(found *casefile.File) []*casefile.Stop { return found.Stops })
 	slices.SortFunc(stops, casefile.CompareStops)
 
 	list := client.StopList{Items: []client.Stop{}}

@@ -289,14 +289,9 @@ func (h *Handler) openSkipped(in *client.SkipInput) (encounters []watchlist.Enco
 	if len(in.EntryIds) == 0 {
 		return h.Receipts.OpenQuestion(in.Receipt)
 	}
-	for _, id := range in.EntryIds {
-		e, err := h.Receipts.Open(in.Receipt, watchlist.EntryID(id))
-		if err != nil {
-			return nil, err
-		}
-		encounters = append(encounters, e)
-	}
-	return encounters, nil
+	return watchlist.TryMap(in.EntryIds, func(id string) (watchlist.Encounter, error) {
+		return h.Receipts.Open(in.Receipt, watchlist.EntryID(id))
+	})
 }
 
 func explainVerdictRefusal(err error) error {

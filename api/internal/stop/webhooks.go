@@ -98,10 +98,8 @@ func (h *WebhookEditor) findWebhook(name string) (*watchlist.Webhook, error) {
 	if err != nil {
 		return nil, err
 	}
-	for i := range all {
-		if all[i].Name == name {
-			return &all[i], nil
-		}
+	if hook := watchlist.FindPointer(all, func(x *watchlist.Webhook) bool { return x.Name == name }); hook != nil {
+		return hook, nil
 	}
 	return nil, request.Fail("not_found")
 }

@@ -105,7 +105,7 @@ func (f flags) measure(ctx context.Context, second *onnx.Options, name, title st
 	if err := evalfaces.WriteCard(filepath.Join(f.out, name), report, f.machine); err != nil {
 		return fmt.Errorf("write the model card: %w", err)
 	}
-	text := report.Summary() + "\n" + eval.GoalTable(report.Growth.Goals())
+	text := report.Summary() + "\n" + report.Growth.DescribeFurthest()
 	return f.publish(section{name, title, "make bench-faces"}, report, text, true)
 }
 

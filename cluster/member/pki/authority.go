@@ -15,6 +15,7 @@ import (
 	"net/url"
 	"time"
 
+	"vigie/internal/wrap"
 	"vigie/watchlist"
 )
 
@@ -129,13 +130,8 @@ func Due(cert, authority *x509.Certificate, now time.Time) bool {
 	return cert.NotAfter.Sub(now) <= RenewBefore || cert.NotBefore.After(authority.NotAfter)
 }
 
-// IssueServer makes a key and a server certificate for the REST API. hosts are
-// DNS names and IP addresses, at least one. The chain includes the authority.
-func (a *Authority) IssueServer(hosts []string, now time.Time) (tls.Certificate, error) {
-	return a.IssueServerBetween(hosts, now, now)
-}
-
-// IssueServerBetween is IssueServer for a node that knows only that the time lies between earliest and latest.
+// IssueServerBetween makes a key and a server certificate for the REST API, on a node that knows only that the time lies between
+// earliest and latest. hosts are DNS names and IP addresses, at least one. The chain includes the authority.
 func (a *Authority) IssueServerBetween(hosts []string, earliest, latest time.Time) (tls.Certificate, error) {
 	if len(hosts) == 0 {
 		return tls.Certificate{}, errors.New("a server certificate needs at least one host name or address")
@@ -179,10 +175,7 @@ func (a *Authority) sign(pub *ecdsa.PublicKey, tmpl *x509.Certificate, now time.
 		return nil, fmt.Errorf("signing a certificate: %w", err)
 	}
 	cert, err := x509.ParseCertificate(der)
-	if err != nil {
-		return nil, fmt.Errorf("reading back a certificate: %w", err)
-	}
-	return cert, nil
+	return cert, wrap.Error(err, "reading back a certificate")
 }
 
 // EncodePEM returns one certificate as PEM text.
@@ -193,17 +186,11 @@ func EncodePEM(cert *x509.Certificate) []byte {
 // newSerial draws a 127-bit serial number.
 func newSerial() (*big.Int, error) {
 	n, err := rand.Int(rand.Reader, new(big.Int).Lsh(big.NewInt(1), 127))
-	if err != nil {
-		return nil, fmt.Errorf("drawing a serial number: %w", err)
-	}
-	return n, nil
+	return n, wrap.Error(err, "drawing a serial number")
 }
 
 // NewKey makes an ECDSA P-256 key.
 func NewKey() (*ecdsa.PrivateKey, error) {
 	key, err := ecdsa.GenerateKey(elliptic.P256(), rand.Reader)
-	if err != nil {
-		return nil, fmt.Errorf("making a key: %w", err)
-	}
-	return key, nil
+	return key, wrap.Error(err, "making a key")
 }

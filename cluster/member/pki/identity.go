@@ -4,9 +4,7 @@ import (
 	"crypto/ecdsa"
 	"crypto/elliptic"
 	"crypto/rand"
-	"crypto/sha256"
 	"crypto/x509"
-	"encoding/hex"
 	"errors"
 	"fmt"
 	"net/url"
@@ -14,6 +12,7 @@ import (
 	"strings"
 	"time"
 
+	"vigie/internal/wrap"
 	"vigie/watchlist"
 )
 
@@ -50,8 +49,7 @@ func IdentityOf(cert *x509.Certificate) (Identity, error) {
 // SPKI is the lower-case hexadecimal SHA-256 of a certificate's
 // SubjectPublicKeyInfo.
 func SPKI(cert *x509.Certificate) string {
-	h := sha256.Sum256(cert.RawSubjectPublicKeyInfo)
-	return hex.EncodeToString(h[:])
+	return watchlist.Digest(cert.RawSubjectPublicKeyInfo)
 }
 
 // KeySPKI is SPKI for a bare public key.
@@ -60,8 +58,7 @@ func KeySPKI(pub *ecdsa.PublicKey) (string, error) {
 	if err != nil {
 		return "", fmt.Errorf("encoding a public key: %w", err)
 	}
-	h := sha256.Sum256(der)
-	return hex.EncodeToString(h[:]), nil
+	return watchlist.Digest(der), nil
 }
 
 // Verify checks that leaf was signed by the authority for the cluster and the
@@ -89,10 +86,7 @@ func Verify(leaf, authority *x509.Certificate, cluster string, usage x509.ExtKey
 // carries no names: the authority sets them.
 func NewRequest(key *ecdsa.PrivateKey) ([]byte, error) {
 	der, err := x509.CreateCertificateRequest(rand.Reader, &x509.CertificateRequest{}, key)
-	if err != nil {
-		return nil, fmt.Errorf("making a certificate request: %w", err)
-	}
-	return der, nil
+	return der, wrap.Error(err, "making a certificate request")
 }
 
 // ParseRequest reads a certificate request and checks its signature and that
@@ -114,17 +108,13 @@ func ParseRequest(der []byte) (*x509.CertificateRequest, error) {
 
 // RequestSPKI is SPKI for the key of a certificate request.
 func RequestSPKI(csr *x509.CertificateRequest) string {
-	h := sha256.Sum256(csr.RawSubjectPublicKeyInfo)
-	return hex.EncodeToString(h[:])
+	return watchlist.Digest(csr.RawSubjectPublicKeyInfo)
 }
 
 // MarshalKey returns a key as PKCS #8 DER.
 func MarshalKey(key *ecdsa.PrivateKey) ([]byte, error) {
 	der, err := x509.MarshalPKCS8PrivateKey(key)
-	if err != nil {
-		return nil, fmt.Errorf("encoding a key: %w", err)
-	}
-	return der, nil
+	return der, wrap.Error(err, "encoding a key")
 }
 
 // ParseKey reads an ECDSA P-256 key from PKCS #8 DER.

@@ -1,6 +1,7 @@
 package pki
 
 import (
+	"crypto/tls"
 	"crypto/x509"
 	"encoding/base64"
 	"errors"
@@ -242,4 +243,8 @@ func TestAuthoritiesHaveTheirOwnSubjects(t *testing.T) {
 	if len(subjects) != 2 {
 		t.Errorf("subjects: %v", subjects)
 	}
+}
+
+func (a *Authority) IssueServer(hosts []string, now time.Time) (tls.Certificate, error) {
+	return a.IssueServerBetween(hosts, now, now)
 }

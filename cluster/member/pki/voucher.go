@@ -7,6 +7,8 @@ import (
 	"net"
 	"slices"
 	"time"
+
+	"vigie/internal/wrap"
 )
 
 // A voucher is a certificate by which a home vouches for the authority of one of its edge posts, for that post's host names and addresses
@@ -43,10 +45,7 @@ func (a *Authority) Vouch(post *x509.Certificate, hosts []string, now time.Time)
 		}
 	}
 	der, err := x509.CreateCertificate(rand.Reader, template, a.cert, post.PublicKey, a.key)
-	if err != nil {
-		return nil, fmt.Errorf("signing a voucher: %w", err)
-	}
-	return der, nil
+	return der, wrap.Error(err, "signing a voucher")
 }
 
 // rangeOf returns the range that holds one address.

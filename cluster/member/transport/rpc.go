@@ -10,6 +10,7 @@ import (
 
 	"github.com/fxamacker/cbor/v2"
 
+	"vigie/internal/wrap"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 )
@@ -146,10 +147,7 @@ func WriteBody(w http.ResponseWriter, status int, b []byte) {
 // ReadBody reads a request's body. The transport has already limited its size.
 func ReadBody(r *http.Request) ([]byte, error) {
 	b, err := io.ReadAll(r.Body)
-	if err != nil {
-		return nil, fmt.Errorf("reading a request: %w", err)
-	}
-	return b, nil
+	return b, wrap.Error(err, "reading a request")
 }
 
 // ReadRequest decodes a request's body into v.

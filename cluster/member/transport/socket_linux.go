@@ -2,11 +2,12 @@ package transport
 
 import (
 	"cmp"
-	"fmt"
 	"syscall"
 	"time"
 
 	"golang.org/x/sys/unix"
+
+	"vigie/internal/wrap"
 )
 
 // userTimeout is how long sent bytes may stay unacknowledged before the kernel
@@ -20,8 +21,5 @@ func socketOptions(_, _ string, c syscall.RawConn) error {
 		optErr = unix.SetsockoptInt(int(fd), unix.IPPROTO_TCP, unix.TCP_USER_TIMEOUT, int(userTimeout.Milliseconds()))
 	})
 	err = cmp.Or(err, optErr)
-	if err != nil {
-		return fmt.Errorf("setting TCP_USER_TIMEOUT: %w", err)
-	}
-	return nil
+	return wrap.Error(err, "setting TCP_USER_TIMEOUT")
 }

@@ -150,9 +150,7 @@ func (b *builder) arrived(ctx context.Context, name Name) (chunk, error) {
 		if ok || err != nil {
 			return c, err
 		}
-		select {
-		case <-b.came:
-		case <-ctx.Done():
+		if !wait.Until(ctx, b.came) {
 			return c, ctx.Err()
 		}
 	}

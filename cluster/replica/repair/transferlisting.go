@@ -4,6 +4,8 @@ import (
 	"context"
 	"fmt"
 	"sync"
+
+	"vigie/internal/wait"
 )
 
 // listing is the manifest that a state is fetched by. While it is open, one goroutine makes
@@ -28,9 +30,7 @@ func (l *listing) at(ctx context.Context, n int) (name Name, ok bool, err error)
 		if !open {
 			return name, false, nil
 		}
-		select {
-		case <-grown:
-		case <-ctx.Done():
+		if !wait.Until(ctx, grown) {
 			return name, false, ctx.Err()
 		}
 	}

@@ -10,6 +10,7 @@ import (
 	"github.com/klauspost/compress/zstd"
 
 	"vigie/cluster/registry"
+	"vigie/internal/wrap"
 )
 
 // Writer writes one snapshot. It is for one goroutine.
@@ -94,8 +95,6 @@ func (s *Writer) part(plain []byte) error {
 	s.seq++
 	// One write per part: the sink may be a network or a checksum.
 	s.out = append(binary.BigEndian.AppendUint32(s.out[:0], uint32(len(sealed))), sealed...)
-	if _, err := s.w.Write(s.out); err != nil {
-		return fmt.Errorf("snapshot: %w", err)
-	}
-	return nil
+	_, err = s.w.Write(s.out)
+	return wrap.Error(err, "snapshot")
 }

@@ -14,6 +14,7 @@ import (
 
 	"go.uber.org/goleak"
 
+	"vigie/cluster/store/disk"
 	"vigie/cluster/store/seal"
 	"vigie/watchlist"
 )
@@ -350,7 +351,7 @@ func TestOpenClearsTemporaryFiles(t *testing.T) {
 }
 
 func TestDiskErrorNamesDiskFull(t *testing.T) {
-	err := diskError(&os.PathError{Op: "write", Path: "x", Err: syscall.ENOSPC})
+	err := disk.MarkFull(&os.PathError{Op: "write", Path: "x", Err: syscall.ENOSPC})
 	if !errors.Is(err, watchlist.ErrDiskFull) {
 		t.Errorf("error = %v, want ErrDiskFull", err)
 	}

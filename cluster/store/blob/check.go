@@ -3,10 +3,10 @@ package blob
 import (
 	"context"
 	"errors"
-	"fmt"
 	"io/fs"
 	"path/filepath"
 
+	"vigie/internal/wrap"
 	"vigie/watchlist"
 )
 
@@ -62,10 +62,7 @@ func Inspect(ctx context.Context, dir string, sealer Sealer, visit func()) (Insp
 		visit()
 		return nil
 	})
-	if err != nil {
-		return in, fmt.Errorf("inspect blobs: %w", err)
-	}
-	return in, nil
+	return in, wrap.Error(err, "inspect blobs")
 }
 
 // Count is how many blob files dir holds, at a glance: nothing is opened.

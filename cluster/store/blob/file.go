@@ -7,9 +7,9 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
-	"syscall"
 	"time"
 
+	"vigie/cluster/store/disk"
 	"vigie/internal/durable"
 	"vigie/watchlist"
 )
@@ -38,14 +38,6 @@ func (s *Store) syncFolders(id watchlist.BlobID) error {
 	return errors.Join(s.syncDir(filepath.Dir(s.path(id))), s.syncDir(s.dir))
 }
 
-// diskError adds watchlist.ErrDiskFull to errors that mean it.
-func diskError(err error) error {
-	if errors.Is(err, syscall.ENOSPC) || errors.Is(err, syscall.EDQUOT) {
-		return errors.Join(watchlist.ErrDiskFull, err)
-	}
-	return err
-}
-
 func (s *Store) partialPath(id watchlist.BlobID, piece int) string {
 	return filepath.Join(s.partialDir(), fmt.Sprintf("%s.%d", id, piece))
 }
@@ -61,7 +53,7 @@ func (s *Store) savePartial(id watchlist.BlobID, piece, total int, plain []byte)
 		return fmt.Errorf("sealing a piece: %w", err)
 	}
 	if err := os.WriteFile(s.partialPath(id, piece), sealed, 0o600); err != nil {
-		return fmt.Errorf("keeping a piece: %w", diskError(err))
+		return fmt.Errorf("keeping a piece: %w", disk.MarkFull(err))
 	}
 	return nil
 }

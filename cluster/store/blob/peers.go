@@ -81,10 +81,7 @@ func (s *Store) pushTo(ctx, waiting context.Context, peer watchlist.NodeID, id w
 func (s *Store) slot(peer watchlist.NodeID) chan struct{} {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	if s.slots[peer] == nil {
-		s.slots[peer] = make(chan struct{}, maxPushes)
-	}
-	return s.slots[peer]
+	return watchlist.GetOrMake(s.slots, peer, func() chan struct{} { return make(chan struct{}, maxPushes) })
 }
 
 // guard turns a panic of f into an error.

@@ -3,8 +3,6 @@ package blob
 import (
 	"cmp"
 	"context"
-	"crypto/sha256"
-	"encoding/hex"
 	"errors"
 	"fmt"
 	"io/fs"
@@ -16,6 +14,7 @@ import (
 
 	"golang.org/x/sync/singleflight"
 
+	"vigie/cluster/store/disk"
 	"vigie/internal/durable"
 	"vigie/watchlist"
 )
@@ -143,7 +142,7 @@ func Open(dir string, opt Options) (*Store, error) {
 	}
 	for _, d := range []string{s.tmpDir(), s.partialDir()} {
 		if err := os.MkdirAll(d, 0o700); err != nil {
-			return nil, fmt.Errorf("making the blob folder: %w", diskError(err))
+			return nil, fmt.Errorf("making the blob folder: %w", disk.MarkFull(err))
 		}
 	}
 	if err := s.dropOldPartials(time.Now().Add(-partialLife)); err != nil {
@@ -181,8 +180,7 @@ func (s *Store) spawn(f func(context.Context)) bool {
 
 // Name returns the id of a blob.
 func Name(plain []byte) watchlist.BlobID {
-	h := sha256.Sum256(plain)
-	return watchlist.BlobID(hex.EncodeToString(h[:]))
+	return watchlist.BlobID(watchlist.Digest(plain))
 }
 
 // Put stores a blob durably on this node and on enough other voters to make a
@@ -219,7 +217,7 @@ func (s *Store) Accept(id watchlist.BlobID, plain []byte) error {
 		// Another call may have put it there a moment ago, or before a crash, and
 		// not have synced the folders yet.
 		if err := s.syncFolders(id); err != nil {
-			return fmt.Errorf("storing blob %s: %w", id, diskError(err))
+			return fmt.Errorf("storing blob %s: %w", id, disk.MarkFull(err))
 		}
 		return nil
 	}
@@ -243,7 +241,7 @@ func (s *Store) writeSealed(id watchlist.BlobID, plain []byte) error {
 	err = s.writeDurable(id, sealed)
 	end(err)
 	if err != nil {
-		return fmt.Errorf("storing blob %s: %w", id, diskError(err))
+		return fmt.Errorf("storing blob %s: %w", id, disk.MarkFull(err))
 	}
 	return nil
 }

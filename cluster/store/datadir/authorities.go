@@ -14,6 +14,8 @@ import (
 	"vigie/cluster/member/pki"
 	"vigie/cluster/member/transport"
 	"vigie/internal/durable"
+	"vigie/internal/wrap"
+	"vigie/watchlist"
 	"vigie/watchlist/command"
 )
 
@@ -72,10 +74,7 @@ func (id *Identity) SetAuthorities(setup command.ClusterSetup) error {
 // OpenAuthorityKey unseals an authority's key and returns it as PKCS #8.
 func (id *Identity) OpenAuthorityKey(sealed []byte) ([]byte, error) {
 	der, err := id.ClusterKey.Open(sealed, []byte(CAKeyContext))
-	if err != nil {
-		return nil, fmt.Errorf("opening the authority key: %w", err)
-	}
-	return der, nil
+	return der, wrap.Error(err, "opening the authority key")
 }
 
 // Authority opens the authority in force for signing. Every node can do so, because every node holds the cluster key.
@@ -86,14 +85,7 @@ func (id *Identity) Authority() (*pki.Authority, error) {
 
 // OpenAuthorities opens the authority in force, and its successor during a rotation.
 func (id *Identity) OpenAuthorities() (opened []*pki.Authority, _ error) {
-	for _, cert := range id.Authorities().Certificates() {
-		authority, err := id.openAuthority(cert)
-		if err != nil {
-			return nil, err
-		}
-		opened = append(opened, authority)
-	}
-	return opened, nil
+	return watchlist.TryMap(id.Authorities().Certificates(), id.openAuthority)
 }
 
 // openAuthority opens the current or the next authority for signing.

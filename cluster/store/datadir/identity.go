@@ -19,6 +19,7 @@ import (
 	"vigie/cluster/member/pki"
 	"vigie/cluster/store/seal"
 	"vigie/internal/durable"
+	"vigie/internal/wrap"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 )
@@ -131,10 +132,7 @@ func (id *Identity) SealTLSKey(key *ecdsa.PrivateKey) ([]byte, error) {
 		return nil, err
 	}
 	sealed, err := id.NodeKey.Seal(der, []byte(tlsKeyContext))
-	if err != nil {
-		return nil, fmt.Errorf("sealing the node's TLS key: %w", err)
-	}
-	return sealed, nil
+	return sealed, wrap.Error(err, "sealing the node's TLS key")
 }
 
 // save writes the identity folder. The caller saves the sealing keys.

@@ -2,12 +2,13 @@ package disk
 
 import (
 	"errors"
-	"fmt"
 	"time"
 
 	"github.com/hashicorp/raft"
 	wal "github.com/hashicorp/raft-wal"
 	"github.com/hashicorp/raft-wal/types"
+
+	"vigie/internal/wrap"
 )
 
 // StoreLog implements raft.LogStore.
@@ -86,10 +87,7 @@ func (l *Log) append(entries []*raft.Log) error {
 			err = l.with(func(w *wal.WAL) error { return w.StoreLogs(entries) })
 		}
 	}
-	if err != nil {
-		return fmt.Errorf("storing raft entries: %w", err)
-	}
-	return nil
+	return wrap.Error(err, "storing raft entries")
 }
 
 // ended finishes an append that raft waited for. A mark that can't be written

@@ -7,6 +7,8 @@ import (
 	"hash/crc32"
 	"io"
 	"os"
+
+	"vigie/internal/wrap"
 )
 
 // mark remembers beside the log up to which index it has confirmed entries. raft-wal
@@ -47,18 +49,13 @@ func (k mark) get() (uint64, error) {
 func (k mark) raise(index uint64) error {
 	b := binary.LittleEndian.AppendUint64(nil, index)
 	b = binary.LittleEndian.AppendUint32(b, crc32.Checksum(b, castagnoli))
-	if _, err := k.f.WriteAt(b, 0); err != nil {
-		return fmt.Errorf("writing the log's mark: %w", err)
-	}
-	return nil
+	_, err := k.f.WriteAt(b, 0)
+	return wrap.Error(err, "writing the log's mark")
 }
 
 func (k mark) lower(index uint64) error {
 	if err := k.raise(index); err != nil {
 		return err
 	}
-	if err := k.f.Sync(); err != nil {
-		return fmt.Errorf("syncing the log's mark: %w", err)
-	}
-	return nil
+	return wrap.Error(k.f.Sync(), "syncing the log's mark")
 }

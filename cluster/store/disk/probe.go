@@ -6,6 +6,8 @@ import (
 	"os"
 	"path/filepath"
 	"time"
+
+	"vigie/internal/wrap"
 )
 
 // Names in the data folder.
@@ -160,10 +162,7 @@ func fillFile(path string, size int64) error {
 	if err == nil {
 		err = f.Sync()
 	}
-	if err := errors.Join(err, f.Close()); err != nil {
-		return fmt.Errorf("making %s: %w", filepath.Base(path), err)
-	}
-	return nil
+	return wrap.Errorf(errors.Join(err, f.Close()), "making %s", filepath.Base(path))
 }
 
 // writeZeros allocates where the kernel has no call for it.

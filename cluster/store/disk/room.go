@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"syscall"
 
 	"vigie/watchlist"
 )
@@ -33,4 +34,12 @@ func MakeRoom(dir string) error {
 		return fmt.Errorf("release the disk's reserve: %w", err)
 	}
 	return CheckRoom(dir)
+}
+
+// MarkFull adds watchlist.ErrDiskFull to errors that mean it.
+func MarkFull(err error) error {
+	if errors.Is(err, syscall.ENOSPC) || errors.Is(err, syscall.EDQUOT) {
+		return errors.Join(watchlist.ErrDiskFull, err)
+	}
+	return err
 }

@@ -6,6 +6,8 @@ import (
 	"os"
 
 	"golang.org/x/sys/unix"
+
+	"vigie/internal/wrap"
 )
 
 // space gives the size of the file system that holds path and what an ordinary
@@ -24,10 +26,7 @@ func allocate(f *os.File, size int64) error {
 	if errors.Is(err, unix.EOPNOTSUPP) {
 		return writeZeros(f, size)
 	}
-	if err != nil {
-		return fmt.Errorf("allocating: %w", err)
-	}
-	return nil
+	return wrap.Error(err, "allocating")
 }
 
 // Preallocate sets blocks aside for the first size bytes of a file without

@@ -11,6 +11,8 @@ import (
 	"sync"
 
 	"github.com/hashicorp/raft-wal/types"
+
+	"vigie/internal/wrap"
 )
 
 // SyncError is a failed sync: the bytes were written and may or may not be on the
@@ -206,8 +208,5 @@ func (f *file) clear(s span) error {
 	if os, ok := f.WritableFile.(interface{ Fd() uintptr }); ok && outOfSpace(err) {
 		return punch(os.Fd(), s.off, s.size)
 	}
-	if err != nil {
-		return fmt.Errorf("clearing an unfinished write: %w", err)
-	}
-	return nil
+	return wrap.Error(err, "clearing an unfinished write")
 }

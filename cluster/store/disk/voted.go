@@ -9,6 +9,8 @@ import (
 	"io"
 	"os"
 	"sync"
+
+	"vigie/internal/wrap"
 )
 
 // votedFile lies beside the segments.
@@ -89,10 +91,8 @@ func (v *voted) keep(change func(*ballot)) error {
 	raw = binary.LittleEndian.AppendUint64(raw, v.now.term)
 	raw = append(binary.LittleEndian.AppendUint64(raw, v.now.voteTerm), v.now.vote...)
 	binary.LittleEndian.PutUint32(raw, crc32.Checksum(raw[4:], castagnoli))
-	if _, err := v.f.WriteAt(raw, 0); err != nil {
-		return fmt.Errorf("writing the copy of the vote: %w", err)
-	}
-	return nil
+	_, err := v.f.WriteAt(raw, 0)
+	return wrap.Error(err, "writing the copy of the vote")
 }
 
 // noteTerm keeps what raft has stored under a key a second time. If that fails, the copy is old,

@@ -12,6 +12,7 @@ import (
 
 	"vigie/internal/durable"
 	"vigie/internal/wait"
+	"vigie/internal/wrap"
 )
 
 // maxKeyFile is far more than a keyset of many rotations needs.
@@ -85,10 +86,7 @@ func (k *Key) save(path, source string) error {
 	if err != nil {
 		return err
 	}
-	if err := durable.WriteFile(path, b, 0o600); err != nil {
-		return fmt.Errorf("save key: %w", err)
-	}
-	return nil
+	return wrap.Error(durable.WriteFile(path, b, 0o600), "save key")
 }
 
 // Tidy removes what a Save to path left beside it that was cut short: a key in clear that

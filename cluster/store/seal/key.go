@@ -11,6 +11,8 @@ import (
 	"github.com/tink-crypto/tink-go/v2/insecurecleartextkeyset"
 	"github.com/tink-crypto/tink-go/v2/keyset"
 	"github.com/tink-crypto/tink-go/v2/tink"
+
+	"vigie/internal/wrap"
 )
 
 // Overhead is how many bytes longer a sealed value is: key id, nonce and tag.
@@ -89,10 +91,7 @@ func (k *Key) Marshal() ([]byte, error) {
 // kept and must be given again to Open. The result has Overhead more bytes.
 func (k *Key) Seal(plain, ad []byte) ([]byte, error) {
 	b, err := k.ring.Load().aead.Encrypt(plain, ad)
-	if err != nil {
-		return nil, fmt.Errorf("seal: %w", err)
-	}
-	return b, nil
+	return b, wrap.Error(err, "seal")
 }
 
 // Open gives the plain bytes of a sealed value in memory of their own, or

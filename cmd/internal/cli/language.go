@@ -11,6 +11,7 @@ import (
 	"vigie/api/client"
 	"vigie/internal/lazyregexp"
 	"vigie/internal/texts"
+	"vigie/watchlist"
 )
 
 // Language is the language of one output. Its methods take English texts and the contract's codes.
@@ -81,11 +82,7 @@ func (l Language) Word(word any) string {
 
 // Words translates codes and joins them with commas.
 func Words[T ~string](l Language, codes []T) string {
-	words := make([]string, len(codes))
-	for i, code := range codes {
-		words[i] = l.Word(code)
-	}
-	return strings.Join(words, ", ")
+	return strings.Join(watchlist.Map(codes, func(code T) string { return l.Word(code) }), ", ")
 }
 
 // Text translates a format and fills it in.

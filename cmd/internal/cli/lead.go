@@ -356,9 +356,6 @@ func (l Language) describeListState(s client.Stamp) string {
 
 // StageLine lists how long each stage of a search took.
 func (l Language) StageLine(stages []client.Stage) string {
-	parts := make([]string, len(stages))
-	for i, s := range stages {
-		parts[i] = fmt.Sprintf("%s %.2f ms", l.Word(s.Stage), float64(s.Us)/1000)
-	}
+	parts := watchlist.Map(stages, func(s client.Stage) string { return fmt.Sprintf("%s %.2f ms", l.Word(s.Stage), float64(s.Us)/1000) })
 	return l.Text("Stages: %s", strings.Join(parts, ", "))
 }

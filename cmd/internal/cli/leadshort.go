@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"vigie/api/client"
+	"vigie/watchlist"
 )
 
 // FiguresUsage is the help of --explain, which sets Env.Explain.
@@ -45,10 +46,7 @@ func (p *Printer) writeShortCandidate(c client.Candidate) {
 	for _, a := range c.Adjustments {
 		p.writeDetail("%s", p.Reason(string(a.Code), a.Reason))
 	}
-	var advice []string
-	for _, s := range c.WouldSettle {
-		advice = append(advice, p.Advice(s.Advice))
-	}
+	advice := watchlist.Map(c.WouldSettle, func(s client.Settle) string { return p.Advice(s.Advice) })
 	if len(advice) > 0 {
 		p.writeDetail("would settle it: %s", strings.Join(advice, " "))
 	}

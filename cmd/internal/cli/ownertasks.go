@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"vigie/api/client"
+	"vigie/watchlist"
 )
 
 // DescribeStopPlace names the country, the post and the ticket of a stop.
@@ -43,10 +44,7 @@ func GroupByPerson(stops []client.Stop, admits func(client.Stop) bool) (persons 
 // DescribeOwnerTasks says who is held twice, which posts wait for the owner's word, and who must be listed again.
 func (l Language) DescribeOwnerTasks(list *client.StopList, now time.Time) (lines []string) {
 	for _, stops := range GroupByPerson(list.Items, func(s client.Stop) bool { return s.HeldTwice }) {
-		var places []string
-		for _, s := range stops {
-			places = append(places, l.DescribeStopPlace(s))
-		}
+		places := watchlist.Map(stops, l.DescribeStopPlace)
 		lines = append(lines, l.Text("URGENT: two travellers are held as one person, so one is innocent. Call %s. See: vigie entry case %s",
 			strings.Join(places, ", "), stops[0].EntryId))
 	}

@@ -31,10 +31,7 @@ const (
 // JSON request. Photos within their share of room stay as they are.
 func FitPhotos(ctx context.Context, c *client.Client, photos [][]byte, room int) error {
 	for _, long := range ShrinkSizes {
-		total := 0
-		for _, b := range photos {
-			total += len(b)
-		}
+		total := watchlist.Sum(photos, func(b []byte) int { return len(b) })
 		if total <= room {
 			return nil
 		}
@@ -177,14 +174,7 @@ var ShrinkSizes = []int{2400, 1280}
 
 // ReadPhotos reads each of the files with ReadPhoto.
 func ReadPhotos(paths []string) (photos [][]byte, err error) {
-	for _, path := range paths {
-		b, err := ReadPhoto(path)
-		if err != nil {
-			return nil, err
-		}
-		photos = append(photos, b)
-	}
-	return photos, nil
+	return watchlist.TryMap(paths, ReadPhoto)
 }
 
 // SendMatch sends a probe, as a form if it has photos.

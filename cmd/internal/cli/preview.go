@@ -13,6 +13,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"vigie/api/client"
+	"vigie/watchlist"
 )
 
 // Preview says what a sweeping change will cost, and asks a person whether to go on. A script is told, and never asked.
@@ -94,9 +95,7 @@ func IsYes(answer string) bool {
 }
 
 func describeCost(l Language, cost *client.Cost) (lines []string) {
-	for _, effect := range cost.Effects {
-		lines = append(lines, describeEffect(l, effect))
-	}
+	lines = watchlist.Map(cost.Effects, func(effect client.CostEffect) string { return describeEffect(l, effect) })
 	for _, stop := range cost.Stops {
 		lines = append(lines, l.DescribeStop(stop))
 	}

@@ -1,6 +1,10 @@
 package cli
 
-import "io"
+import (
+	"io"
+
+	"vigie/watchlist"
+)
 
 // Printer writes rows in one language. It translates labels and formats, and never the values, which are people's own texts.
 type Printer struct {
@@ -43,11 +47,7 @@ func (p *Printer) Fieldf(label, format string, args ...any) { p.Field(label, p.T
 
 // Head writes the headings of a table.
 func (p *Printer) Head(labels ...string) {
-	cells := make([]any, len(labels))
-	for i, label := range labels {
-		cells[i] = p.Word(label)
-	}
-	Head(p, cells...)
+	Head(p, watchlist.Map(labels, func(label string) any { return p.Word(label) })...)
 }
 
 // TotalRow says how many items a sorted list has, if the page does not show all. total is nil for another list.

@@ -4,6 +4,7 @@ import (
 	"strings"
 
 	"vigie/api/client"
+	"vigie/watchlist"
 )
 
 // DescribeStop says who waits, is held or was handed over, and where.
@@ -39,9 +40,5 @@ func (l Language) DescribeInFavour(lines *[]client.Advice) string {
 	if lines == nil {
 		return ""
 	}
-	var texts []string
-	for _, line := range *lines {
-		texts = append(texts, l.Advice(line))
-	}
-	return l.Text("In the traveller's favour: %s.", strings.Join(texts, ". "))
+	return l.Text("In the traveller's favour: %s.", strings.Join(watchlist.Map(*lines, l.Advice), ". "))
 }

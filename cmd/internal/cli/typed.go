@@ -40,9 +40,7 @@ func (t *Typed) check(flag string, err *cell.Error) {
 
 // fail keeps err, unless there is an earlier error.
 func (t *Typed) fail(err error) {
-	if t.Err == nil {
-		t.Err = err
-	}
+	t.Err = cmp.Or(t.Err, err)
 }
 
 // Birth reads a date of birth, or a range such as "vers 1980".

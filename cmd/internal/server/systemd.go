@@ -6,6 +6,8 @@ import (
 	"time"
 
 	"github.com/coreos/go-systemd/v22/daemon"
+
+	"vigie/internal/wait"
 )
 
 // notifyReady tells the service manager, if there is one, that the node is ready, and feeds its watchdog while isAlive
@@ -22,9 +24,7 @@ func notifyReady(ctx context.Context, isAlive func() bool, log *slog.Logger) (st
 			tick := time.NewTicker(every / 3)
 			defer tick.Stop()
 			for {
-				select {
-				case <-tick.C:
-				case <-ctx.Done():
+				if !wait.Until(ctx, tick.C) {
 					return
 				}
 				if isAlive() {

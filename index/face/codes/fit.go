@@ -8,6 +8,7 @@ import (
 	"gonum.org/v1/gonum/mat"
 
 	"vigie/index/face/kernel"
+	"vigie/internal/wrap"
 )
 
 // Sample sizes of Fit.
@@ -47,10 +48,7 @@ func fit(dim, n int, planes []int, row func(i int) []float32) (*Basis, error) {
 		return nil, fmt.Errorf("codes: fit: %w", err)
 	}
 	b, err := p.choose(planes, n, m, at)
-	if err != nil {
-		return nil, fmt.Errorf("codes: fit: %w", err)
-	}
-	return b, nil
+	return b, wrap.Error(err, "codes: fit")
 }
 
 // sample holds the moments of the sampled vectors.

@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"vigie/internal/wait"
+	"vigie/watchlist"
 )
 
 const (
@@ -90,10 +91,7 @@ func (d *Dir) Sweep(keep []Ref) error {
 	if err != nil {
 		return fmt.Errorf("gallery file: list folder: %w", err)
 	}
-	named := make(map[string]bool, len(keep))
-	for _, r := range keep {
-		named[r.name()] = true
-	}
+	named := watchlist.NewSetBy(keep, Ref.name)
 	var errs []error
 	for _, e := range list {
 		n := e.Name()

@@ -9,6 +9,7 @@ import (
 	"path/filepath"
 
 	"vigie/internal/durable"
+	"vigie/internal/wrap"
 )
 
 // output is a file being written.
@@ -59,10 +60,7 @@ func makeFolder(path string) error {
 }
 
 func (realDisk) rename(from, to string) error {
-	if err := os.Rename(from, to); err != nil {
-		return fmt.Errorf("gallery file: %w", err)
-	}
-	return nil
+	return wrap.Error(os.Rename(from, to), "gallery file")
 }
 
 func (realDisk) remove(path string) error {

@@ -6,6 +6,8 @@ import (
 	"math"
 	"slices"
 	"unsafe"
+
+	"vigie/watchlist"
 )
 
 // Segment is one run of rows: what a segment's file holds. Row i is
@@ -82,9 +84,7 @@ func parseHead(b []byte, total uint64) (head, error) {
 // length is how many plain bytes the segment takes.
 func (h *head) length() uint64 {
 	n := uint64(headLen)
-	for _, c := range h.columns(&Segment{}) {
-		n += pad8(c.size)
-	}
+	n += watchlist.Sum(h.columns(&Segment{}), func(c column) uint64 { return pad8(c.size) })
 	return n
 }
 

@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 
+	"vigie/internal/wrap"
 	"vigie/models"
 	"vigie/models/calibrate"
 )
@@ -65,8 +66,5 @@ func CheckCohort(dir, anchor string) error {
 	if len(groups) == 1 {
 		groups[0].Group = models.Ungrouped
 	}
-	if err := (calibrate.Options{Anchor: anchor}).Balanced(groups); err != nil {
-		return fmt.Errorf("calibrate: %w", err)
-	}
-	return nil
+	return wrap.Error((calibrate.Options{Anchor: anchor}).Balanced(groups), "calibrate")
 }

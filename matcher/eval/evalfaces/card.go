@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"vigie/matcher/eval"
+	"vigie/watchlist"
 )
 
 // WriteCard writes report.json, card.md and the plots into a folder, which is made if
@@ -64,11 +65,10 @@ func markdown(r *Report, on eval.Machine, shown []cardFigure) string {
 
 // people counts who was measured.
 func people(r *Report) string {
-	var parts []string
-	for _, name := range r.GroupNames() {
+	parts := watchlist.Map(r.GroupNames(), func(name string) string {
 		m := r.Groups[name]
-		parts = append(parts, fmt.Sprintf("%s: %d persons, %d photos, %d mated pairs", name, m.Persons, m.Photos, m.MatedPairs))
-	}
+		return fmt.Sprintf("%s: %d persons, %d photos, %d mated pairs", name, m.Persons, m.Photos, m.MatedPairs)
+	})
 	return strings.Join(parts, "; ")
 }
 

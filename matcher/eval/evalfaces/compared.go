@@ -4,6 +4,8 @@ import (
 	"crypto/sha256"
 	"maps"
 	"slices"
+
+	"vigie/watchlist"
 )
 
 // maxGroup and maxPool bound the photos that are compared all against all, of a
@@ -62,11 +64,7 @@ func (g GroupSet) atMost(n int) GroupSet {
 		}
 	}
 	part := GroupSet{Name: g.Name, Persons: len(taken)}
-	for _, p := range g.Photos {
-		if taken[p.Person] {
-			part.Photos = append(part.Photos, p)
-		}
-	}
+	part.Photos = watchlist.Filter(g.Photos, func(p PhotoResult) bool { return taken[p.Person] })
 	return part
 }
 

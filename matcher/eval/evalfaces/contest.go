@@ -8,6 +8,7 @@ import (
 	"vigie/matcher/eval/conditions"
 	"vigie/models"
 	"vigie/models/calibrate"
+	"vigie/watchlist"
 )
 
 const (
@@ -49,7 +50,7 @@ func LoadContest(
 		return nil, fmt.Errorf("face folder: %w", err)
 	}
 	members := listMembers(l.files)
-	if mated := countMated(members); len(members) < minCompared || mated < minMated {
+	if mated := watchlist.Count(members, member.isMated); len(members) < minCompared || mated < minMated {
 		return nil, fmt.Errorf("the photos are too few to tell: %d persons, of whom %d have two photos; at least %d and %d are needed",
 			len(members), mated, minCompared, minMated)
 	}
@@ -70,15 +71,6 @@ func LoadContest(
 	return c, addCopies(ctx, o, c.candidate, c.inForce)
 }
 
-func countMated(members []member) (count int) {
-	for _, m := range members {
-		if m.isMated() {
-			count++
-		}
-	}
-	return count
-}
-
 func encodeFolder(ctx context.Context, dir string, c Contender, step string, o Options) (*encoded, error) {
 	o.Cache = c.Cache
 	if progress := o.Progress; progress != nil {
@@ -89,9 +81,7 @@ func encodeFolder(ctx context.Context, dir string, c Contender, step string, o O
 		return nil, err
 	}
 	e := &encoded{Contender: c, set: set, copies: make([]copies, len(set.files))}
-	for _, g := range set.Groups {
-		e.photos = append(e.photos, g.Photos...)
-	}
+	e.photos = watchlist.FlatMap(set.Groups, func(g GroupSet) []PhotoResult { return g.Photos })
 	return e, nil
 }
 

@@ -8,6 +8,7 @@ import (
 	"slices"
 
 	"vigie/matcher/eval"
+	"vigie/watchlist"
 )
 
 const (
@@ -106,19 +107,14 @@ func (c *Contest) Compare(ctx context.Context) (*ContestReport, error) {
 	}
 	members := listMembers(set.files)
 	r := &ContestReport{Persons: len(members), Groups: len(set.Groups), Ignored: set.Ignored}
-	for _, s := range selections {
-		r.Rows = append(r.Rows, s.measure(members, sides))
-	}
+	r.Rows = watchlist.Map(selections, func(s selection) ContestRow { return s.measure(members, sides) })
 	r.judge()
 	return r, nil
 }
 
 // findThreshold returns the score above which the drawn persons' photos, as they are, raise the allowed number of false leads.
 func (a crossings) findThreshold(drawn []int) float64 {
-	scores := make([]float64, len(drawn))
-	for n, i := range drawn {
-		scores[n] = a[i][0].stranger
-	}
+	scores := watchlist.Map(drawn, func(i int) float64 { return a[i][0].stranger })
 	slices.Sort(scores)
 	searches := float64(len(scores))
 	allowed := int(min(max(falseLeadShare*searches, minFalseLeads), maxFalseLeadShare*searches))

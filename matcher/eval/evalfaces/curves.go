@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"vigie/models/calibrate"
+	"vigie/watchlist"
 )
 
 const (
@@ -61,11 +62,7 @@ func verification(s calibrate.Scores) []RatePoint {
 		at = append(at, s.Threshold(fmr))
 	}
 	slices.Sort(at)
-	out := make([]RatePoint, 0, len(at))
-	for _, t := range slices.Compact(at) {
-		out = append(out, RatePoint{t, s.FMR(t), s.FNMR(t)})
-	}
-	return out
+	return watchlist.Map(slices.Compact(at), func(t float64) RatePoint { return RatePoint{t, s.FMR(t), s.FNMR(t)} })
 }
 
 // identification gives the curve of searches and the cumulative match curve.
@@ -101,12 +98,8 @@ func (f found) identification() (curve []SearchPoint, cmc []float64) {
 // mates' scores.
 func (f found) scores() calibrate.Scores {
 	var s calibrate.Scores
-	for _, x := range f.mated {
-		s.Mated = append(s.Mated, x.mate)
-	}
-	for _, x := range f.nonMated {
-		s.Impostor = append(s.Impostor, x.best)
-	}
+	s.Mated = watchlist.Map(f.mated, func(x matedSearch) float64 { return x.mate })
+	s.Impostor = watchlist.Map(f.nonMated, func(x nonMatedSearch) float64 { return x.best })
 	slices.Sort(s.Mated)
 	slices.Sort(s.Impostor)
 	return s

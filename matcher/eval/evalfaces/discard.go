@@ -5,7 +5,6 @@ import (
 	"math"
 	"slices"
 
-	"vigie/matcher/eval"
 	"vigie/models/calibrate"
 	"vigie/watchlist"
 )
@@ -63,7 +62,7 @@ func discard(t *calibrate.Table, photos []PhotoResult, threshold float64) map[st
 		slices.SortStableFunc(list, func(x, y comparison) int { return cmp.Compare(x.quality, y.quality) })
 		for k := range int(math.Round(discardMost/discardStep)) + 1 {
 			gone := int(math.Round(float64(k) * discardStep * float64(len(list))))
-			missed := eval.Count(list[gone:], func(c comparison) bool { return c.score <= threshold })
+			missed := watchlist.Count(list[gone:], func(c comparison) bool { return c.score <= threshold })
 			out[m.name] = append(out[m.name], DiscardPoint{float64(gone) / float64(len(list)), float64(missed) / float64(len(list)-gone)})
 		}
 	}

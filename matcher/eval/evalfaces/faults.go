@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"vigie/models/calibrate"
+	"vigie/watchlist"
 )
 
 // faultsCSV lists pairs of ids of the test data that are one person, by the data
@@ -26,10 +27,7 @@ func knownFaults(groups []GroupSet, excluded calibrate.Pairs) (calibrate.Pairs, 
 	}
 	found := calibrate.Pairs{}
 	for _, g := range groups {
-		here := map[string]bool{}
-		for _, p := range g.Photos {
-			here[p.Person] = true
-		}
+		here := watchlist.NewSetBy(g.Photos, func(p PhotoResult) string { return p.Person })
 		for _, row := range rows[1:] {
 			if here[row[0]] && here[row[1]] && !excluded[[2]string{row[0], row[1]}] {
 				found.Add(row[0], row[1])

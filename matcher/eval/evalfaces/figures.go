@@ -5,9 +5,9 @@ import (
 	"slices"
 	"strconv"
 
-	"vigie/matcher/eval"
 	"vigie/models"
 	"vigie/models/calibrate"
+	"vigie/watchlist"
 )
 
 // The points that are reported, with their keys.
@@ -192,15 +192,15 @@ func against(t *calibrate.Table, probe int, gallery []int, excluded calibrate.Pa
 			best = max(best, s)
 		}
 	}
-	return best, mate, eval.Count(others, func(s float64) bool { return s >= mate })
+	return best, mate, watchlist.Count(others, func(s float64) bool { return s >= mate })
 }
 
 // searches fills the figures of identification.
 func (m *Metrics) searches(f found, c *models.Calibration) {
 	s := f.scores()
 	m.Curves.Identification, m.Curves.CMC = f.identification()
-	first := eval.Count(f.mated, func(x matedSearch) bool { return x.better == 0 })
-	five := eval.Count(f.mated, func(x matedSearch) bool { return x.better < 5 })
+	first := watchlist.Count(f.mated, func(x matedSearch) bool { return x.better == 0 })
+	five := watchlist.Count(f.mated, func(x matedSearch) bool { return x.better < 5 })
 	m.GallerySize, m.MatedSearches, m.NonMatedSearches = f.gallery, len(s.Mated), len(s.Impostor)
 	if n := float64(len(s.Mated)); n > 0 {
 		m.Rank1, m.Top5 = figure(float64(first)/n), figure(float64(five)/n)

@@ -4,9 +4,9 @@ import (
 	"math"
 	"slices"
 
-	"vigie/matcher/eval"
 	"vigie/models"
 	"vigie/models/calibrate"
+	"vigie/watchlist"
 )
 
 const (
@@ -151,7 +151,7 @@ func (s strangers) row(c *models.Calibration, target float64, size int) GrowthRo
 		r.FPIR, each = s.extended(threshold, size)
 	}
 	matches := func(v float64) bool { return v >= threshold }
-	r.Probes = eval.Count(s, func(row []float64) bool { return slices.ContainsFunc(row, matches) })
+	r.Probes = watchlist.Count(s, func(row []float64) bool { return slices.ContainsFunc(row, matches) })
 	within := func(v float64) bool { return math.Abs(v/target-1) <= GrowthBand }
 	r.Holds, r.Allows = within(r.FPIR), within(r.FPIR)
 	if r.FPIR > 0 {
@@ -183,8 +183,8 @@ func (s strangers) real(threshold float64, size int) (fpir float64, each []float
 	type chances struct{ all, lessMatch, lessOther float64 }
 	probes := make([]chances, n)
 	for i, row := range s {
-		k := eval.Count(row, func(v float64) bool { return v >= threshold })
-		m := len(row) - eval.Count(row, math.IsNaN)
+		k := watchlist.Count(row, func(v float64) bool { return v >= threshold })
+		m := len(row) - watchlist.Count(row, math.IsNaN)
 		probes[i] = chances{holds(k, m, size), holds(max(k-1, 0), m-1, size), holds(k, m-1, size)}
 		fpir += probes[i].all / float64(n)
 	}

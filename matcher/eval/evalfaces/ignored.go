@@ -6,6 +6,8 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
+
+	"vigie/watchlist"
 )
 
 // ignored counts what a folder holds beside photos at their place, by kind.
@@ -49,10 +51,7 @@ func (g ignored) total() int {
 
 // String lists the kinds: "2 .heic, 1 .txt".
 func (g ignored) String() string {
-	var words []string
-	for _, kind := range slices.Sorted(maps.Keys(g)) {
-		words = append(words, fmt.Sprintf("%d %s", g[kind], kind))
-	}
+	words := watchlist.Map(slices.Sorted(maps.Keys(g)), func(kind string) string { return fmt.Sprintf("%d %s", g[kind], kind) })
 	return strings.Join(words, ", ")
 }
 

@@ -113,13 +113,10 @@ func discardByScore(group, score string, photos []PhotoResult, list []comparison
 		return cmp.Or(cmp.Compare(rank(photos[a].Quality, score), rank(photos[b].Quality, score)), cmp.Compare(a, b))
 	})
 	d.Persons, d.Probes, d.LeftOut = len(persons), len(order), int(math.Round(worst*float64(len(order))))
-	gone := map[int]bool{}
-	for _, i := range order[:d.LeftOut] {
-		gone[i] = true
-	}
+	gone := watchlist.NewSet(order[:d.LeftOut])
 	missed := func(c comparison) bool { return c.missed }
 	left := slices.DeleteFunc(slices.Clone(list), func(c comparison) bool { return gone[c.probe] })
-	d.Before, d.After = countShare(eval.Count(list, missed), len(list)), countShare(eval.Count(left, missed), len(left))
+	d.Before, d.After = countShare(watchlist.Count(list, missed), len(list)), countShare(watchlist.Count(left, missed), len(left))
 	if d.Before.Rate > 0 {
 		d.Cut = 1 - d.After.Rate/d.Before.Rate
 	}

@@ -10,6 +10,7 @@ import (
 	"vigie/matcher/face"
 	"vigie/models"
 	"vigie/models/calibrate"
+	"vigie/watchlist"
 )
 
 // disjointFolds is the number of folds of the person-disjoint figures, two of
@@ -176,7 +177,7 @@ func notes(set *Set, part []GroupSet) []string {
 	photos, with, taken := 0, 0, 0
 	for i, g := range set.Groups {
 		photos, taken = photos+len(g.Photos), taken+len(part[i].Photos)
-		with += eval.Count(g.Photos, func(p PhotoResult) bool { return p.Template != nil })
+		with += watchlist.Count(g.Photos, func(p PhotoResult) bool { return p.Template != nil })
 	}
 	if taken < with {
 		out = append(out, fmt.Sprintf("%d of %d photos with a template were compared (at most %d of a group and %d in all, persons taken whole, those with several photos first); all %d count for FTE.", taken, with, maxGroup, maxPool, photos))

@@ -8,6 +8,7 @@ import (
 	"vigie/index/face"
 	"vigie/matcher/eval"
 	"vigie/models/calibrate"
+	"vigie/watchlist"
 )
 
 // samePicture is the score above which two photos of a person are taken for one
@@ -141,7 +142,7 @@ func (t *scoreList) fmr(threshold float64) float64 {
 
 // fnmr is the share of mated attempts at or below a threshold, NaN without any.
 func (t *scoreList) fnmr(threshold float64) float64 {
-	missed := eval.Count(t.mated, func(a attempt) bool { return a.score <= threshold })
+	missed := watchlist.Count(t.mated, func(a attempt) bool { return a.score <= threshold })
 	return float64(missed) / float64(len(t.mated))
 }
 
@@ -154,10 +155,7 @@ func (t *scoreList) persons() int {
 func combined(probe []float32, photos [][]float32, limit float64) float64 {
 	best := math.Inf(-1)
 	for _, group := range face.Agreeing(photos, limit) {
-		members := make([][]float32, len(group))
-		for i, at := range group {
-			members[i] = photos[at]
-		}
+		members := watchlist.Map(group, func(at int) []float32 { return photos[at] })
 		if m := face.Mean(members); m != nil {
 			best = max(best, eval.Dot(probe, m))
 		}

@@ -1,6 +1,9 @@
 package evalfaces
 
-import "vigie/models/calibrate"
+import (
+	"vigie/models/calibrate"
+	"vigie/watchlist"
+)
 
 const (
 	// shotsMost is how many photos of a person are compared, the first ones. The ways to
@@ -27,10 +30,7 @@ func taken(samples []calibrate.Sample) []bool {
 	for few.pairs()*len(few.Photos) > pairsMost {
 		few = few.atMost(len(few.Photos) * 7 / 8)
 	}
-	here := map[string]bool{}
-	for _, p := range few.Photos {
-		here[p.Person] = true
-	}
+	here := watchlist.NewSetBy(few.Photos, func(p PhotoResult) string { return p.Person })
 	out := make([]bool, len(samples))
 	for i, s := range samples {
 		out[i] = here[s.Person] && number[i] <= shotsMost

@@ -52,11 +52,7 @@ func newGathering(part []GroupSet, excluded calibrate.Pairs) *gathering {
 // id numbers a person.
 func (g *gathering) id(group int, person string) int {
 	key := g.groups[group].Name + "/" + person
-	n, ok := g.ids[key]
-	if !ok {
-		n = len(g.ids)
-		g.ids[key] = n
-	}
+	n := watchlist.GetOrMake(g.ids, key, func() int { return len(g.ids) })
 	return n
 }
 

@@ -8,7 +8,7 @@ import (
 	"strings"
 
 	"vigie/matcher"
-	"vigie/matcher/eval"
+	"vigie/watchlist"
 )
 
 // result turns the comparisons into figures.
@@ -57,10 +57,7 @@ func (g *gathering) result() *Several {
 
 // persons counts the persons with three photos or more, by group.
 func (g *gathering) persons() map[string]int {
-	mated := map[int]bool{}
-	for _, a := range g.one.mated {
-		mated[a.person] = true
-	}
+	mated := watchlist.NewSetBy(g.one.mated, func(a attempt) int { return a.person })
 	out := map[string]int{}
 	for key, id := range g.ids {
 		if group, _, _ := strings.Cut(key, "/"); mated[id] {
@@ -126,7 +123,7 @@ func bootstrapRatio(dividend, divisor map[int]float64, stream uint64) *Interval 
 func (g *gathering) limit(score float64, t *limitScores, at map[string]float64) Limit {
 	t.two.sort()
 	share := func(list []float64, joined bool) *float64 {
-		n := eval.Count(list, func(s float64) bool { return (s >= score) == joined })
+		n := watchlist.Count(list, func(s float64) bool { return (s >= score) == joined })
 		return figure(float64(n) / float64(len(list)))
 	}
 	shown := score

@@ -41,11 +41,7 @@ func ours(x *name.Index) finder {
 
 func search(ctx context.Context, x *name.Index, names ...watchlist.Name) ([]Found, error) {
 	list, err := x.Search(ctx, watchlist.NameQuery{Names: names, K: candidates})
-	out := make([]Found, len(list))
-	for i, m := range list {
-		out[i] = Found{string(m.Entry), m.Score}
-	}
-	return out, err
+	return watchlist.Map(list, func(m watchlist.NameMatch) Found { return Found{string(m.Entry), m.Score} }), err
 }
 
 // ask searches one name after another.

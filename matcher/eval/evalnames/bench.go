@@ -84,10 +84,7 @@ func (b *bench) rng(step uint64) *rand.Rand { return rand.New(rand.NewPCG(b.Benc
 
 // indexed builds an index of entries; the caller closes it.
 func indexed(token func(names.Raw) *names.Token, entries []*watchlist.Entry) (*name.Index, error) {
-	x, err := name.NewWith(token)
-	if err != nil {
-		return nil, err
-	}
+	x := name.NewWith(token)
 	if err := x.Rebuild(eval.YieldEntries(entries), 1); err != nil {
 		_ = x.Close()
 		return nil, err
@@ -171,10 +168,7 @@ func (b *bench) regionList(targets []person) ([]*watchlist.Entry, error) {
 		return nil, err
 	}
 	others = others[:min(len(others), max(0, b.BenchOptions.ListSize-len(out))/2)]
-	taken := map[string]bool{}
-	for _, p := range targets {
-		taken[names.Fold(p.String())] = true
-	}
+	taken := watchlist.NewSetBy(targets, func(p person) string { return names.Fold(p.String()) })
 	for i, n := range append(others, eval.Names(b.Bench.Seed, 2*b.BenchOptions.ListSize)...) {
 		if len(out) >= b.BenchOptions.ListSize {
 			break

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"fmt"
+	"slices"
 	"strconv"
 
 	"vigie/matcher/eval"
@@ -154,12 +155,8 @@ func (a *Alerts) judge(mated, apart []outcome, threshold float64, seed uint64) {
 		a.Found = b[0]
 	}
 	// Precision is a share of the alerts: each counts once, right or wrong.
-	var raised []outcome
-	for _, o := range append(append([]outcome(nil), mated...), apart[:min(len(apart), strangersPerMated*len(mated))]...) {
-		if o.found && o.top >= threshold {
-			raised = append(raised, o)
-		}
-	}
+	all := slices.Concat(mated, apart[:min(len(apart), strangersPerMated*len(mated))])
+	raised := watchlist.Filter(all, func(o outcome) bool { return o.found && o.top >= threshold })
 	if b := bootstrap(clustered(raised, func(o outcome) []int { return []int{bit(o.right)} }), seed); b != nil {
 		a.Precision = b[0]
 	}

@@ -137,10 +137,7 @@ func foldedF1(list []labelled, seed uint64) FoldedF1 {
 	}
 	// F1 is 2 TP of 2 TP + FP + FN; a pair counts both, so that the bootstrap of a
 	// share serves.
-	rows := make([][]int, len(made))
-	for i, d := range made {
-		rows[i] = []int{bit(d.yes) + bit(d.match), 2 * bit(d.yes && d.match)}
-	}
+	rows := watchlist.Map(made, func(d decision) []int { return []int{bit(d.yes) + bit(d.match), 2 * bit(d.yes && d.match)} })
 	if b := bootstrap(rows, seed); b != nil {
 		r.F1 = b[0]
 	}

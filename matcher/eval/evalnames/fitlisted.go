@@ -85,10 +85,7 @@ type strangerCounts struct {
 }
 
 func compareStrangers(figures []Person) (c strangerCounts) {
-	words := make([][]*names.Token, len(figures))
-	for i, p := range figures {
-		words[i] = names.Parse(full(p.Name)).Tokens
-	}
+	words := watchlist.Map(figures, func(p Person) []*names.Token { return names.Parse(full(p.Name)).Tokens })
 	for i, name := range words {
 		isRare := slices.ContainsFunc(name, func(t *names.Token) bool { return len(t.Families) == 0 })
 		for k, other := range words {

@@ -1,6 +1,7 @@
 package evalnames
 
 import (
+	"cmp"
 	"math/rand/v2"
 	"slices"
 	"strconv"
@@ -51,10 +52,7 @@ func (d *Data) readFamilies() (*Region, error) {
 // NewRegion makes a region whose people bear each of some given names and surnames equally often, in one spelling.
 func NewRegion(given, surnames []string) *Region {
 	equal := func(words []string) (out []family) {
-		for _, w := range words {
-			out = append(out, family{canonical: w, count: 1})
-		}
-		return out
+		return watchlist.Map(words, func(w string) family { return family{canonical: w, count: 1} })
 	}
 	return &Region{given: equal(given), surnames: equal(surnames)}
 }
@@ -71,11 +69,7 @@ func (g *Region) Person(r *rand.Rand) Written {
 
 // Recorded is the name as a register has it.
 func (w Written) Recorded() string {
-	text := make([]string, len(w.words))
-	for i, f := range w.words {
-		text[i] = f.canonical
-	}
-	return strings.Join(text, " ")
+	return strings.Join(watchlist.Map(w.words, func(f family) string { return f.canonical }), " ")
 }
 
 // drawRegion draws people; their first name is the recorded one, the second what a
@@ -157,25 +151,19 @@ func families(counts, variants [][]string, kind string) []family {
 		out[add(c[0])].count += n
 		total += n
 	}
-	unlisted := eval.Count(out, func(f family) bool { return f.count == 0 })
+	unlisted := watchlist.Count(out, func(f family) bool { return f.count == 0 })
 	// Counts in units that leave the unlisted a whole number each.
 	each := max(1, int(unlistedShare*float64(total)*100/(1-unlistedShare)/float64(max(1, unlisted))))
 	for i := range out {
 		out[i].count *= 100
-		if out[i].count == 0 {
-			out[i].count = each
-		}
+		out[i].count = cmp.Or(out[i].count, each)
 	}
 	return out
 }
 
 // draw picks a family by its count.
 func draw(r *rand.Rand, list []family) family {
-	total := 0
-	for _, f := range list {
-		total += f.count
-	}
-	n := r.IntN(total)
+	n := r.IntN(watchlist.Sum(list, func(f family) int { return f.count }))
 	for _, f := range list {
 		if n -= f.count; n < 0 {
 			return f

@@ -67,10 +67,7 @@ func RunLarge(ctx context.Context, o LargeOptions) (*Large, error) {
 			}
 		}
 	}
-	x, err := name.New()
-	if err != nil {
-		return nil, err
-	}
+	x := name.New()
 	defer func() { _ = x.Close() }() // it never fails
 	start := time.Now()
 	if err := x.Rebuild(entries, 1); err != nil {
@@ -83,7 +80,7 @@ func RunLarge(ctx context.Context, o LargeOptions) (*Large, error) {
 	if err := r.latencies(ctx, x, drawSearches(list, o)); err != nil {
 		return nil, err
 	}
-	err = x.Rebuild(entries, 2)
+	err := x.Rebuild(entries, 2)
 	r.RSSPeakMiB = memory("VmHWM")
 	return r, err
 }

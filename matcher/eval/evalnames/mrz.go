@@ -140,10 +140,7 @@ func (b *bench) zoneSet(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	taken := map[string]bool{}
-	for _, p := range people {
-		taken[names.Fold(p.listed)] = true
-	}
+	taken := watchlist.NewSetBy(people, func(p zonePerson) string { return names.Fold(p.listed) })
 	// A namesake of a person who is asked for would be a right answer that counts as
 	// wrong.
 	entries = slices.DeleteFunc(entries, func(e *watchlist.Entry) bool { return len(e.Names) == 1 && taken[names.Fold(e.Names[0].Full)] })
@@ -157,13 +154,9 @@ func (b *bench) zoneSet(ctx context.Context) error {
 	}
 	defer func() { _ = x.Close() }()
 	for errors := range 3 {
-		var queries []zoneQuery
-		for i := range people {
-			q, err := people[i].zone(rng, errors)
-			if err != nil {
-				return err
-			}
-			queries = append(queries, q)
+		queries, err := watchlist.TryMap(people, func(p zonePerson) (zoneQuery, error) { return p.zone(rng, errors) })
+		if err != nil {
+			return err
 		}
 		out, err := askZones(ctx, x, queries)
 		if err != nil {
@@ -176,10 +169,7 @@ func (b *bench) zoneSet(ctx context.Context) error {
 
 // askZones reads and searches one zone after another.
 func askZones(ctx context.Context, x *name.Index, queries []zoneQuery) ([]outcome, error) {
-	list := make([]asked, len(queries))
-	for i, q := range queries {
-		list[i] = asked{strings.Join(q.lines, "\n"), q.id, q.id}
-	}
+	list := watchlist.Map(queries, func(q zoneQuery) asked { return asked{strings.Join(q.lines, "\n"), q.id, q.id} })
 	return ask(ctx, func(ctx context.Context, zone string) ([]Found, error) {
 		d, err := mrz.ParseAt(strings.Split(zone, "\n"), 2026)
 		if err != nil {

@@ -2,10 +2,11 @@ package evalnames
 
 import (
 	"errors"
-	"fmt"
 	"os"
 
+	"vigie/internal/wrap"
 	"vigie/matcher/eval"
+	"vigie/watchlist"
 )
 
 // ErrNothing tells that the report holds no searches to draw.
@@ -27,17 +28,12 @@ func WritePlots(file string, r *Report) error {
 		if i == 0 {
 			line.Name = "Vigie " + one.Version
 		}
-		for _, p := range one.Curve {
-			line.Points = append(line.Points, eval.Point{X: p.FalseAlerts, Y: p.Missed})
-		}
+		line.Points = watchlist.Map(one.Curve, func(p CurvePoint) eval.Point { return eval.Point{X: p.FalseAlerts, Y: p.Missed} })
 		c.Lines = append(c.Lines, line)
 	}
 	svg := c.SVG()
 	if svg == nil {
 		return ErrNothing
 	}
-	if err := os.WriteFile(file, svg, 0o644); err != nil {
-		return fmt.Errorf("plots: %w", err)
-	}
-	return nil
+	return wrap.Error(os.WriteFile(file, svg, 0o644), "plots")
 }

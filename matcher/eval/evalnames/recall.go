@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"vigie/matcher/eval"
+	"vigie/watchlist"
 )
 
 // Interval is a share with the middle 95 % of its bootstrap.
@@ -81,11 +82,7 @@ func clustered(list []outcome, counts func(o outcome) []int) [][]int {
 			by[o.cluster][i] += v
 		}
 	}
-	var rows [][]int
-	for _, k := range slices.Sorted(maps.Keys(by)) {
-		rows = append(rows, by[k])
-	}
-	return rows
+	return watchlist.Map(slices.Sorted(maps.Keys(by)), func(k string) []int { return by[k] })
 }
 
 func recallOf(set string, list []outcome, threshold float64, seed uint64) Recall {
@@ -100,9 +97,5 @@ func recallOf(set string, list []outcome, threshold float64, seed uint64) Recall
 }
 
 func times(list []outcome) []time.Duration {
-	out := make([]time.Duration, len(list))
-	for i, o := range list {
-		out[i] = o.took
-	}
-	return out
+	return watchlist.Map(list, func(o outcome) time.Duration { return o.took })
 }

@@ -130,10 +130,7 @@ func runQueries(ctx context.Context, o Options, r *Report) error {
 
 // measure asks the queries one after another.
 func measure(ctx context.Context, find finder, queries []query, r *Report, progress func(done, total int)) error {
-	list := make([]asked, len(queries))
-	for i, q := range queries {
-		list[i] = asked{name: q.name, id: q.id}
-	}
+	list := watchlist.Map(queries, func(q query) asked { return asked{name: q.name, id: q.id} })
 	out, err := ask(ctx, find, list, progress)
 	if err != nil {
 		return err
@@ -169,11 +166,11 @@ func measure(ctx context.Context, find finder, queries []query, r *Report, progr
 // curve gives the error rates at each hundredth of the score.
 func curve(list []outcome) []CurvePoint {
 	out := make([]CurvePoint, 101)
-	mated := eval.Count(list, func(o outcome) bool { return o.id != "" })
+	mated := watchlist.Count(list, func(o outcome) bool { return o.id != "" })
 	for i := range out {
 		t := float64(i) / 100
-		missed := eval.Count(list, func(o outcome) bool { return o.id != "" && (o.rank < 0 || o.score < t) })
-		alerts := eval.Count(list, func(o outcome) bool { return o.id == "" && o.found && o.top >= t })
+		missed := watchlist.Count(list, func(o outcome) bool { return o.id != "" && (o.rank < 0 || o.score < t) })
+		alerts := watchlist.Count(list, func(o outcome) bool { return o.id == "" && o.found && o.top >= t })
 		out[i] = CurvePoint{t, share(missed, mated), share(alerts, len(list)-mated)}
 	}
 	return out

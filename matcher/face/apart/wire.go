@@ -8,6 +8,7 @@ import (
 
 	"github.com/fxamacker/cbor/v2"
 
+	"vigie/internal/wrap"
 	"vigie/watchlist"
 	"vigie/watchlist/mrz"
 )
@@ -118,8 +119,5 @@ func receive(r io.Reader, limit int64, v any) error {
 	if _, err := io.ReadFull(r, body); err != nil {
 		return err
 	}
-	if err := cbor.Unmarshal(body, v); err != nil {
-		return fmt.Errorf("decoding a message of the face worker: %w", err)
-	}
-	return nil
+	return wrap.Error(cbor.Unmarshal(body, v), "decoding a message of the face worker")
 }

@@ -11,6 +11,7 @@ import (
 	ort "github.com/yalue/onnxruntime_go"
 
 	"vigie/models"
+	"vigie/watchlist"
 )
 
 // RunOnce runs a model on a made-up picture, and returns the shapes of its outputs in the file's order.
@@ -23,10 +24,7 @@ func RunOnce(library string, model []byte, in models.RecipeInput) ([][]int, erro
 	if err := errors.Join(models.CheckWeights(model), load(Options{Library: library})); err != nil {
 		return nil, err
 	}
-	var names []string
-	for _, t := range outputs {
-		names = append(names, t.Name)
-	}
+	names := watchlist.Map(outputs, func(t models.Tensor) string { return t.Name })
 	session, err := openSession(model, inputs[0].Name, names...)
 	if err != nil {
 		return nil, explainRefusal(err)

@@ -15,6 +15,7 @@ import (
 	"github.com/pdfcpu/pdfcpu/pkg/pdfcpu/types"
 
 	"vigie/matcher/face/rows"
+	"vigie/watchlist"
 )
 
 // These bound the work on all pages together. The caller looks for a face on each of the maxScans pages with pictures.
@@ -111,10 +112,7 @@ func (s *survey) getNumber(fallback float64, o types.Object, keys ...string) flo
 }
 
 func (s *survey) getNumbers(o types.Object, keys ...string) (numbers []float64) {
-	for _, n := range s.getArray(o, keys...) {
-		numbers = append(numbers, s.getNumber(0, n))
-	}
-	return numbers
+	return watchlist.Map(s.getArray(o, keys...), func(n types.Object) float64 { return s.getNumber(0, n) })
 }
 
 // getBox returns the rectangle under a key, or a box without area.

@@ -141,10 +141,7 @@ func (x *excerpt) noteEnd(m *machine, until int64) {
 // findShare returns how many events each copy may give to a journal.
 func findShare(excerpts []*excerpt) int {
 	for share := maxJournal; ; share -= share/8 + 1 {
-		sum := 0
-		for _, x := range excerpts {
-			sum += min(len(x.picks), share)
-		}
+		sum := watchlist.Sum(excerpts, func(x *excerpt) int { return min(len(x.picks), share) })
 		if sum <= maxCopied {
 			return share
 		}

@@ -152,10 +152,8 @@ func (s *Trails) Run(ctx context.Context) {
 func (s *Trails) supplyVoter(ctx context.Context, id watchlist.NodeID, r *relay) {
 	defer r.isRunning.Store(false)
 	for hasFailed := false; ; {
-		select {
-		case <-ctx.Done():
+		if !wait.Until(ctx, r.wake) {
 			return
-		case <-r.wake:
 		}
 		if !s.isOtherVoter(id) {
 			return

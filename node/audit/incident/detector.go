@@ -250,9 +250,7 @@ func (d *Detector) enqueue(events ...watchlist.AuditEvent) {
 // deliverPending brings the queued alerts to the cluster in order, until ctx ends.
 func (d *Detector) deliverPending(ctx context.Context) {
 	for {
-		select {
-		case <-d.wake:
-		case <-ctx.Done():
+		if !wait.Until(ctx, d.wake) {
 			return
 		}
 		for ctx.Err() == nil {

@@ -6,7 +6,6 @@ import (
 	"net/http"
 
 	"vigie/watchlist"
-	"vigie/watchlist/command"
 )
 
 // HomeCorrection is the home's last correction of an edge post's traveller, if it keeps one, and the login of its author.
@@ -19,18 +18,9 @@ type HomeCorrection struct {
 
 // serveCorrection sends an edge post the correction of one of its own travellers.
 func (s *Server) serveCorrection(w http.ResponseWriter, req *http.Request) {
-	var id watchlist.AdjudicationID
-	g, ok := s.received(w, req, &id, true)
-	if !ok {
-		return
-	}
-	s.toPost(w, req, func() ([]byte, error) {
-		answer, err := s.readCorrection(req.Context(), g.post, id, req.URL.Query().Has("inherited"))
-		if err != nil {
-			return nil, err
-		}
-		return command.Marshal(answer)
-	})
+	serveQuery(s, func(ctx context.Context, g guest, id watchlist.AdjudicationID) (HomeCorrection, error) {
+		return s.readCorrection(ctx, g.post, id, req.URL.Query().Has("inherited"))
+	})(w, req)
 }
 
 func (s *Server) readCorrection(

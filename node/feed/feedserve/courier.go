@@ -91,9 +91,7 @@ func (n *moment) exportHeld(out *feed.ContainerWriter, k *registry.Received, los
 		h.Buckets, size = append(h.Buckets, b), size+512
 		for _, x := range b.Records {
 			size += 128
-			for _, body := range x.Item.Bodies {
-				size += len(body)
-			}
+			size += watchlist.Sum(x.Item.Bodies, func(body []byte) int { return len(body) })
 		}
 		if size > heldBytes || len(h.Buckets) == heldBuckets {
 			if err := add(); err != nil {

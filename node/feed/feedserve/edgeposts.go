@@ -1,6 +1,7 @@
 package feedserve
 
 import (
+	"context"
 	"crypto/rand"
 	"encoding/hex"
 	"fmt"
@@ -9,14 +10,14 @@ import (
 	"strconv"
 	"time"
 
+	"golang.org/x/mod/sumdb/note"
+
 	"vigie/cluster/clock"
 	"vigie/cluster/member/pki"
 	"vigie/cluster/registry"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 	"vigie/watchlist/feed"
-
-	"golang.org/x/mod/sumdb/note"
 )
 
 // EdgeLife is how long an invitation of an edge post is good.
@@ -248,5 +249,23 @@ func (s *Server) proposed(w http.ResponseWriter, req *http.Request, g guest, bod
 	}
 	if err != nil {
 		s.cfg.Logger.Debug("an edge post got no answer", "post", g.post.Name, "error", err)
+	}
+}
+
+// serveQuery returns the handler of a request in which a post that has joined sends a Q, and gets an A as CBOR.
+func serveQuery[Q, A any](s *Server, respond func(context.Context, guest, Q) (A, error)) http.HandlerFunc {
+	return func(w http.ResponseWriter, req *http.Request) {
+		var q Q
+		g, ok := s.received(w, req, &q, true)
+		if !ok {
+			return
+		}
+		s.toPost(w, req, func() ([]byte, error) {
+			answer, err := respond(req.Context(), g, q)
+			if err != nil {
+				return nil, err
+			}
+			return command.Marshal(answer)
+		})
 	}
 }

@@ -287,7 +287,7 @@ func (p *partner) load(w *world, from uint64) uint64 {
 		for _, b := range parts[feed.PartBucket] {
 			bucket, records, err := p.r.AcceptBucket(p.codec, b, p.keys, nil, parts[feed.PartTable][0])
 			p.must(err)
-			p.live.Replace(bucket, records)
+			p.replaceBucket(bucket, records)
 			p.take(records)
 		}
 		p.r, err = p.r.Synced(p.live.Root())

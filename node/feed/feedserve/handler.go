@@ -99,7 +99,7 @@ func (s *Server) handler() http.Handler {
 	mux.HandleFunc("POST /feed/1/records", s.serveRecords)
 	mux.HandleFunc("POST /feed/1/return", s.serveReturn)
 	mux.HandleFunc("POST /feed/1/accounts", s.serveAccounts)
-	mux.HandleFunc("POST /feed/1/staff", s.serveStaff)
+	mux.HandleFunc("POST /feed/1/staff", serveQuery(s, s.exchangeStaff))
 	mux.HandleFunc("POST /feed/1/incidents", s.serveIncidents)
 	mux.HandleFunc("POST /feed/1/trail", s.admitted(true, s.serveTrail))
 	mux.HandleFunc("POST /feed/1/notes", s.serveNotes)
@@ -110,7 +110,7 @@ func (s *Server) handler() http.Handler {
 		mux.HandleFunc("POST /feed/1/correction", s.serveCorrection)
 	}
 	if s.cfg.Authorities != nil {
-		mux.HandleFunc("POST /feed/1/vouchers", s.serveVouchers)
+		mux.HandleFunc("POST /feed/1/vouchers", serveQuery(s, s.vouchFor))
 	}
 	if s.cfg.Attach != nil {
 		mux.HandleFunc("POST /feed/1/attachment", s.serveAttachment)
@@ -273,8 +273,7 @@ func (s *Server) send(w http.ResponseWriter, req *http.Request, a answer) {
 	if a.next > 0 {
 		h.Set("Vigie-Next", strconv.FormatUint(a.next, 10))
 	}
-	sum := sha256.Sum256(a.body)
-	h.Set("ETag", `"`+hex.EncodeToString(sum[:16])+`"`)
+	h.Set("ETag", `"`+watchlist.Digest(a.body)[:32]+`"`)
 	h.Set("Cache-Control", "no-store")
 	patience := time.Minute + time.Duration(len(a.body)/slowest)*time.Second
 	if err := http.NewResponseController(w).SetWriteDeadline(time.Now().Add(patience)); err != nil {

@@ -11,13 +11,14 @@ import (
 	"math/big"
 	"time"
 
+	"golang.org/x/mod/sumdb/note"
+
 	"vigie/cluster/member/pki"
 	"vigie/cluster/received"
+	"vigie/internal/wrap"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 	"vigie/watchlist/feed"
-
-	"golang.org/x/mod/sumdb/note"
 )
 
 // NewSigner draws an online key of a country.
@@ -66,10 +67,7 @@ func SelfSigned(c watchlist.Country, key crypto.Signer, now time.Time) ([]byte, 
 		KeyUsage: x509.KeyUsageDigitalSignature, ExtKeyUsage: []x509.ExtKeyUsage{x509.ExtKeyUsageServerAuth, x509.ExtKeyUsageClientAuth},
 	}
 	der, err := x509.CreateCertificate(rand.Reader, tmpl, tmpl, key.Public(), key)
-	if err != nil {
-		return nil, fmt.Errorf("certificate for partners: %w", err)
-	}
-	return der, nil
+	return der, wrap.Error(err, "certificate for partners")
 }
 
 // Certificate is the TLS certificate that a country shows to its partners, as a server

@@ -21,10 +21,7 @@ func (s *Server) lostHere() []watchlist.BlobID {
 // lost lists the photos that entries of this country name, that no node here has, and that the
 // recipient is shown: of the entries behind the one that it names, in the order of their ids.
 func (s *Server) lost(r *request, n *moment) (answer, error) {
-	gone := map[watchlist.BlobID]bool{}
-	for _, id := range s.lostHere() {
-		gone[id] = true
-	}
+	gone := watchlist.NewSet(s.lostHere())
 	list, after := []feed.LostPhoto{}, watchlist.EntryID(r.q.Get("after"))
 	if len(gone) > 0 {
 		for e, err := range s.cfg.Registry.EachOutline() {

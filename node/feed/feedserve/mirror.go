@@ -7,6 +7,7 @@ import (
 	"unique"
 
 	"vigie/cluster/registry"
+	"vigie/watchlist"
 	"vigie/watchlist/feed"
 )
 
@@ -42,9 +43,7 @@ const (
 // bytes is what the mirror takes in memory, about.
 func (m *mirror) bytes() int {
 	n := mirrorBytes + m.tree.Bytes() + int(m.live.Len())*liveBytes + len(m.gone)*goneBytes
-	for _, t := range m.tables {
-		n += len(t.bytes)
-	}
+	n += watchlist.Sum(m.tables, func(t table) int { return len(t.bytes) })
 	return n
 }
 
@@ -174,10 +173,5 @@ func (m *mirror) tableAt(size uint64) []byte {
 	if size == m.tree.Size() {
 		return m.live.Table()
 	}
-	for _, t := range m.tables {
-		if t.size == size {
-			return t.bytes
-		}
-	}
-	return nil
+	return watchlist.FindOrZero(m.tables, func(t table) bool { return t.size == size }).bytes
 }

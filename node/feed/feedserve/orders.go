@@ -2,9 +2,7 @@ package feedserve
 
 import (
 	"cmp"
-	"crypto/sha256"
 	"encoding/binary"
-	"encoding/hex"
 	"errors"
 	"fmt"
 	"net/http"
@@ -128,8 +126,7 @@ func (o Orders) Mark() string {
 	if err != nil {
 		return "" // plain text encodes
 	}
-	sum := sha256.Sum256(b)
-	return hex.EncodeToString(sum[:8])
+	return watchlist.Digest(b)[:16]
 }
 
 // readOrders gives the orders for the post of a feed.

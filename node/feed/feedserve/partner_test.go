@@ -2,12 +2,14 @@ package feedserve_test
 
 import (
 	"bytes"
+	"crypto/sha256"
 	"crypto/tls"
 	"encoding/base64"
 	"encoding/binary"
 	"fmt"
 	"io"
 	"net/http"
+	"slices"
 	"strconv"
 	"strings"
 	"testing"
@@ -126,7 +128,13 @@ func (p *partner) checkpoint(wait int) (feed.News, uint64) {
 
 func (p *partner) take(changes []feed.Change) {
 	for _, c := range changes {
-		p.live.Apply(c)
+		switch {
+		case c.Elided:
+		case c.Leaf.Type == feed.Put:
+			p.live.Put(c.Leaf.Record, c.Hash)
+		case c.Leaf.Type == feed.Tombstone:
+			p.live.Drop(c.Leaf.Record)
+		}
 		for _, b := range c.Bodies {
 			p.plain.Write(b)
 		}
@@ -164,15 +172,40 @@ func (p *partner) fetchState() {
 	p.must(err)
 	table, _ := p.ok("state/table?epoch=%d&size=%d", h.Epoch, h.Size)
 	p.must(p.r.AcceptTable(table))
-	for _, n := range p.live.Differ(table) {
+	for _, n := range p.listDiffering(table) {
 		b, _ := p.ok("state/buckets?epoch=%d&size=%d&want=%d", h.Epoch, h.Size, n)
 		bucket, records, err := p.r.AcceptBucket(p.codec, b[4:], p.keys, nil, table)
 		p.must(err)
-		for _, id := range p.live.Replace(bucket, records) {
+		for _, id := range p.replaceBucket(bucket, records) {
 			delete(p.held, id)
 		}
 		p.take(records)
 	}
 	p.r, err = p.r.Synced(p.live.Root())
 	p.must(err)
+}
+
+// listDiffering returns the buckets whose hash is another in a verified table.
+func (p *partner) listDiffering(table []byte) (buckets []int) {
+	own := p.live.Table()
+	for b := range feed.Buckets {
+		if from, to := b*sha256.Size, (b+1)*sha256.Size; !bytes.Equal(own[from:to], table[from:to]) {
+			buckets = append(buckets, b)
+		}
+	}
+	return buckets
+}
+
+// replaceBucket makes a bucket hold exactly the records of a verified one, and returns the ids that it held besides.
+func (p *partner) replaceBucket(bucket int, changes []feed.Change) (gone []string) {
+	for _, id := range p.live.Records(bucket) {
+		if !slices.ContainsFunc(changes, func(c feed.Change) bool { return c.Leaf.Record == id }) {
+			p.live.Drop(id)
+			gone = append(gone, id)
+		}
+	}
+	for _, c := range changes {
+		p.live.Put(c.Leaf.Record, c.Hash)
+	}
+	return gone
 }

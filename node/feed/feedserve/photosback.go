@@ -2,9 +2,7 @@ package feedserve
 
 import (
 	"context"
-	"crypto/sha256"
 	"encoding/binary"
-	"encoding/hex"
 	"errors"
 	"fmt"
 	"io"
@@ -157,7 +155,7 @@ func (s *Server) photoBack(req *http.Request, to string, h *held) (have int, err
 	if whole == nil {
 		return have, nil
 	}
-	if sum := sha256.Sum256(whole); hex.EncodeToString(sum[:]) != string(id) {
+	if watchlist.Digest(whole) != string(id) {
 		return 0, errBadRequest
 	}
 	if _, err := s.cfg.Keep(req.Context(), whole); err != nil {

@@ -3,7 +3,6 @@ package feedserve
 import (
 	"context"
 	"errors"
-	"net/http"
 
 	"vigie/watchlist"
 	"vigie/watchlist/account/staff"
@@ -18,22 +17,6 @@ type StaffQuery struct {
 	Held  []watchlist.HeldAccount `cbor:"3,keyasint,omitempty"`
 	// WantsStaff tells that the post has now reported all its accounts, and asks for a command.HomeStaff.
 	WantsStaff bool `cbor:"4,keyasint,omitempty"`
-}
-
-// serveStaff takes an edge post's report, and sends the post its staff.
-func (s *Server) serveStaff(w http.ResponseWriter, req *http.Request) {
-	var q StaffQuery
-	g, ok := s.received(w, req, &q, true)
-	if !ok {
-		return
-	}
-	s.toPost(w, req, func() ([]byte, error) {
-		answer, err := s.exchangeStaff(req.Context(), g, q)
-		if err != nil {
-			return nil, err
-		}
-		return command.Marshal(answer)
-	})
 }
 
 // exchangeStaff reads the staff after the report was applied here, so a node that lags or is cut off never sends an outdated account.

@@ -4,7 +4,6 @@ import (
 	"context"
 	"crypto/x509"
 	"errors"
-	"net/http"
 	"slices"
 
 	"vigie/cluster/member/pki"
@@ -18,22 +17,7 @@ type VoucherQuery struct {
 	Hosts     []string `cbor:"2,keyasint"`
 }
 
-// serveVouchers sends a post one voucher of each authority of this cluster that can vouch.
-func (s *Server) serveVouchers(w http.ResponseWriter, req *http.Request) {
-	var q VoucherQuery
-	g, ok := s.received(w, req, &q, true)
-	if !ok {
-		return
-	}
-	s.toPost(w, req, func() ([]byte, error) {
-		vouchers, err := s.vouchFor(req.Context(), g, q)
-		if err != nil {
-			return nil, err
-		}
-		return command.Marshal(vouchers)
-	})
-}
-
+// vouchFor gives a post one voucher of each authority of this cluster that can vouch.
 func (s *Server) vouchFor(ctx context.Context, g guest, q VoucherQuery) (vouchers [][]byte, _ error) {
 	ofPost, err := x509.ParseCertificate(q.Authority)
 	if err != nil || len(q.Hosts) == 0 || !watchlist.ValidPostHosts(q.Hosts) {
@@ -53,14 +37,7 @@ func (s *Server) vouchFor(ctx context.Context, g guest, q VoucherQuery) (voucher
 	if err != nil {
 		return nil, err
 	}
-	for _, authority := range authorities {
-		voucher, err := authority.Vouch(ofPost, hosts, s.cfg.LatestTime())
-		if err != nil {
-			return nil, err
-		}
-		vouchers = append(vouchers, voucher)
-	}
-	return vouchers, nil
+	return watchlist.TryMap(authorities, func(a *pki.Authority) ([]byte, error) { return a.Vouch(ofPost, hosts, s.cfg.LatestTime()) })
 }
 
 // grantHosts notes which hosts a post wants, and returns those that it has. One that a node has taken since is no longer the post's.

@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 
+	"vigie/internal/wrap"
 	"vigie/node/audit"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
@@ -112,8 +113,6 @@ func (a Auditor) recordPhotos(ctx context.Context, to string, c *command.PhotosB
 	if len(e.Entries) == 0 {
 		return nil
 	}
-	if _, err := a.Log.Append(ctx, e); err != nil {
-		return fmt.Errorf("recording photos that came back: %w", err)
-	}
-	return nil
+	_, err := a.Log.Append(ctx, e)
+	return wrap.Error(err, "recording photos that came back")
 }

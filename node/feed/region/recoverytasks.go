@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"vigie/cluster/registry"
+	"vigie/node/upkeep"
 	"vigie/watchlist"
 )
 
@@ -84,12 +85,7 @@ func (a Partners) ListRecoveryTasks() ([]watchlist.Task, error) {
 // listDifferenceTasks returns the task that leads to urgent differences, and that of the clearances. Each list has at most one.
 func (a Partners) listDifferenceTasks() (urgent, clearances []watchlist.Task, _ error) {
 	review, err := a.readReview()
-	count := 0
-	for _, d := range review.Differences {
-		if d.IsUrgent {
-			count++
-		}
-	}
+	count := watchlist.Count(review.Differences, func(d upkeep.Difference) bool { return d.IsUrgent })
 	if count > 0 && review.IsOpen {
 		urgent = append(urgent, makeRecoveryTask("differences", strconv.Itoa(count)))
 	}

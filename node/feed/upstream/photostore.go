@@ -70,7 +70,7 @@ func (s *PhotoStore) List() (keys []PhotoKey, others []string, err error) {
 			others = append(others, f.Name())
 		}
 	}
-	return keys, others, ignoreMissing(err)
+	return keys, others, wait.Ignore(err, fs.ErrNotExist)
 }
 
 func (s *PhotoStore) put(k PhotoKey, photo []byte) error {
@@ -118,11 +118,7 @@ func (s *PhotoStore) resealCopy(k PhotoKey) error {
 	case errors.Is(err, ErrPhotoDamaged):
 		return nil // The keeper replaces it.
 	case err != nil:
-		return ignoreMissing(err)
+		return wait.Ignore(err, fs.ErrNotExist)
 	}
 	return s.write(k, photo)
-}
-
-func ignoreMissing(err error) error {
-	return wait.Ignore(err, fs.ErrNotExist)
 }

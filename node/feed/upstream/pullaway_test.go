@@ -23,7 +23,7 @@ import (
 func TestAwayPartnerIsToldOnce(t *testing.T) {
 	l := newLone(t)
 	private, _ := feedtest.Recipient(t)
-	cert, key := feedtest.Identity(t)
+	cert, key := makeIdentity(t)
 	must(t, l.reg.Update(l.index+1, 1, func(tx *registry.Tx) error {
 		card := watchlist.PartnerCard{Country: "MLI", Addresses: []string{"a.example:1", "b.example:1"}}
 		return errors.Join(registry.Partners.Put(tx, watchlist.Partner{Card: card, Follow: true}),
@@ -50,7 +50,7 @@ func TestAwayPartnerIsToldOnce(t *testing.T) {
 func TestFollowedOnceReadable(t *testing.T) {
 	l := newLone(t)
 	private, _ := feedtest.Recipient(t)
-	cert, key := feedtest.Identity(t)
+	cert, key := makeIdentity(t)
 	put := func(fn func(*registry.Tx) error) {
 		l.index++
 		must(t, l.reg.Update(l.index, 1, fn))

@@ -144,11 +144,7 @@ func (p *Puller) wanted() (out []watchlist.Partner) {
 	if err != nil {
 		p.opt.Logger.Warn("the partners could not be read", "error", err)
 	}
-	for _, x := range list {
-		if x.Follow && len(x.Card.Addresses) > 0 {
-			out = append(out, x)
-		}
-	}
+	out = watchlist.Filter(list, func(x watchlist.Partner) bool { return x.Follow && len(x.Card.Addresses) > 0 })
 	if h, err := registry.Home.Get(p.c.Registry()); err == nil && !h.Removed {
 		out = append(out, homeCard(&h))
 	}

@@ -122,10 +122,7 @@ func (f *follower) handOver(ctx context.Context, k *kept, size uint64, theirs []
 }
 
 func sizeOf(it feed.Item) (n int) {
-	for _, b := range it.Bodies {
-		n += len(b)
-	}
-	return n + 128
+	return watchlist.Sum(it.Bodies, func(b []byte) int { return len(b) }) + 128
 }
 
 // handInPart sends a part, and the photos of its records that the origin then asks for.

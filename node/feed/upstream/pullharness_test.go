@@ -109,15 +109,15 @@ func (l *lone) Propose(_ context.Context, env command.Envelope) (command.Result,
 }
 
 // pair makes a made-up Mali and pairs the cluster with it.
-func (l *lone) pair() *feedtest.Server {
+func (l *lone) pair() *originServer {
 	l.t.Helper()
 	private, public := feedtest.Recipient(l.t)
 	o := feedtest.New(l.t, fromMali, public)
-	cert, key := feedtest.Identity(l.t)
+	cert, key := makeIdentity(l.t)
 	parsed, err := x509.ParseCertificate(cert)
 	must(l.t, err)
-	s := feedtest.Serve(l.t, o, cert, key)
-	own, ownKey := feedtest.Identity(l.t)
+	s := serveOrigin(l.t, o, cert, key)
+	own, ownKey := makeIdentity(l.t)
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	l.index++
@@ -183,7 +183,7 @@ func (l *lone) until(what string, ok func(registry.Received) bool) registry.Rece
 }
 
 // holds waits until the copies agree with the origin's newest state.
-func (l *lone) holds(s *feedtest.Server, entries uint64) registry.Received {
+func (l *lone) holds(s *originServer, entries uint64) registry.Received {
 	l.t.Helper()
 	var now int64
 	s.Do(func(o *feedtest.Origin) { now = o.Now })

@@ -17,7 +17,7 @@ import (
 
 	"vigie/cluster/registry"
 	"vigie/internal/wait"
-
+	"vigie/internal/wrap"
 	"vigie/node/feed/feedserve"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
@@ -399,8 +399,5 @@ func (c *client) ask(ctx context.Context, method, path string, body []byte, limi
 		return nil, refusal(resp)
 	}
 	b, err := io.ReadAll(io.LimitReader(progress{resp.Body, still, c.idle}, limit))
-	if err != nil {
-		return nil, fmt.Errorf("read the home's answer: %w", err)
-	}
-	return b, nil
+	return b, wrap.Error(err, "read the home's answer")
 }

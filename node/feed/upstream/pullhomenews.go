@@ -2,11 +2,9 @@ package upstream
 
 import (
 	"context"
-	"fmt"
 	"slices"
 	"sync/atomic"
 
-	"vigie/cluster/member/transport"
 	"vigie/internal/wait"
 	"vigie/node/feed/feedserve"
 	"vigie/watchlist"
@@ -74,13 +72,7 @@ func (p *Puller) ReportIncidents(ctx context.Context, h *watchlist.Home, inciden
 }
 
 // AskNotes asks an edge post's home for the notes in which the two differ.
-func (p *Puller) AskNotes(ctx context.Context, h *watchlist.Home, q feedserve.NotesQuery) (page feedserve.NotesPage, err error) {
-	b, err := postHome(ctx, p.preferLinked(*h), "notes?"+feedserve.ReturnsParameter, q, p.opt)
-	if err != nil {
-		return page, err
-	}
-	if err := transport.Decode(b, &page); err != nil {
-		return page, fmt.Errorf("read the home's notes: %w", err)
-	}
-	return page, nil
+func (p *Puller) AskNotes(ctx context.Context, h *watchlist.Home, q feedserve.NotesQuery) (feedserve.NotesPage, error) {
+	const path = "notes?" + feedserve.ReturnsParameter
+	return askHome[feedserve.NotesPage](ctx, p.preferLinked(*h), path, "the home's notes", q, p.opt)
 }

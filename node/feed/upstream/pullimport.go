@@ -13,17 +13,11 @@ import (
 	"vigie/watchlist/feed"
 )
 
-// Import takes over what a courier's file holds of a partner's feed (docs/feed-format.md,
-// section 11), or a part of such a file that is a container by itself. It is trusted no
-// more than the network: what is refused is a *feed.Rejection and changes nothing, but
-// what came before it in the file stays. Taking the same file over again does no harm.
-func Import(ctx context.Context, c Cluster, origin watchlist.Country, actor string, file []byte) error {
-	_, err := ImportWithPhotos(ctx, c, origin, actor, file, nil)
-	return err
-}
-
-// ImportWithPhotos is Import that also hands keep each photo that the partner has signed for. If the file has a table, it
-// returns the buckets that differed here.
+// ImportWithPhotos takes over what a courier's file holds of a partner's feed (docs/feed-format.md, section 11), or a part of such a
+// file that is a container by itself. It is trusted no more than the network: what is refused is a *feed.Rejection and changes nothing,
+// but what came before it in the file stays. Taking the same file over again does no harm.
+//
+// keep gets each photo that the partner has signed for. If the file has a table, the buckets that differed here are returned.
 func ImportWithPhotos(
 	ctx context.Context, c Cluster, origin watchlist.Country, actor string, file []byte, keep func(photo []byte) error,
 ) (feed.BucketSet, error) {

@@ -131,9 +131,7 @@ func (in *intake) take(ctx context.Context, id feed.ID, parts []command.Received
 		return err
 	}
 	cost := t.Written()
-	for _, p := range parts {
-		cost += len(p.Data)
-	}
+	cost += watchlist.Sum(parts, func(p command.ReceivedPart) int { return len(p.Data) })
 	if err := in.limit.WaitN(ctx, min(cost, burst)); err != nil {
 		return fmt.Errorf("partner's feed: %w", err)
 	}

@@ -7,6 +7,7 @@ import (
 	"net/http"
 
 	"vigie/cluster/member/transport"
+	"vigie/internal/wrap"
 	"vigie/node/feed/feedserve"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
@@ -22,16 +23,8 @@ func SendAttachment(ctx context.Context, h *watchlist.Home, a *watchlist.Attachm
 func (p *Puller) RecordsMark() feedserve.RecordsMark { return *p.records.Load() }
 
 // AskRecords asks an edge post's home for the post's records.
-func AskRecords(ctx context.Context, h *watchlist.Home, q feedserve.RecordsQuery, opt PullOptions) (page feedserve.RecordsPage, err error) {
-	b, err := postHome(ctx, h, "records?"+feedserve.ReturnsParameter, q, opt)
-	if err != nil {
-		return page, err
-	}
-	// A home of a later release may know more of a record.
-	if err := transport.Decode(b, &page); err != nil {
-		return page, fmt.Errorf("read the home's records: %w", err)
-	}
-	return page, nil
+func AskRecords(ctx context.Context, h *watchlist.Home, q feedserve.RecordsQuery, opt PullOptions) (feedserve.RecordsPage, error) {
+	return askHome[feedserve.RecordsPage](ctx, h, "records?"+feedserve.ReturnsParameter, "the home's records", q, opt)
 }
 
 // ReturnCopies hands one part of an edge post's copies to its restored home. The error may wrap feedserve.ErrRefused.
@@ -68,4 +61,14 @@ func postHome(ctx context.Context, h *watchlist.Home, path string, v any, opt Pu
 		c.next()
 	}
 	return nil, errors.Join(errs...)
+}
+
+// askHome is postHome for an answer in CBOR, which is called what in an error. A home of a later release may add fields.
+func askHome[A any](ctx context.Context, h *watchlist.Home, path, what string, query any, opt PullOptions) (answer A, _ error) {
+	b, err := postHome(ctx, h, path, query, opt)
+	if err != nil {
+		return answer, err
+	}
+	err = transport.Decode(b, &answer)
+	return answer, wrap.Error(err, "read "+what)
 }

@@ -2,9 +2,7 @@ package upstream
 
 import (
 	"context"
-	"fmt"
 
-	"vigie/cluster/member/transport"
 	"vigie/node/feed/feedserve"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
@@ -24,15 +22,8 @@ func (p *Puller) AskTraveller(ctx context.Context, h *watchlist.Home, record wat
 
 func (p *Puller) askAttachment(
 	ctx context.Context, h *watchlist.Home, path string, record watchlist.AdjudicationID,
-) (answer feedserve.HomeCorrection, err error) {
-	b, err := postHome(ctx, p.preferLinked(*h), path, record, p.opt)
-	if err != nil {
-		return answer, err
-	}
-	if err := transport.Decode(b, &answer); err != nil {
-		return answer, fmt.Errorf("read the home's correction: %w", err)
-	}
-	return answer, nil
+) (feedserve.HomeCorrection, error) {
+	return askHome[feedserve.HomeCorrection](ctx, p.preferLinked(*h), path, "the home's correction", record, p.opt)
 }
 
 // SendClearance has an edge post's home apply a clearance or its revocation.

@@ -3,8 +3,6 @@ package dossier
 import (
 	"archive/zip"
 	"bytes"
-	"crypto/sha256"
-	"encoding/hex"
 	"encoding/json"
 	"fmt"
 	"maps"
@@ -142,10 +140,7 @@ const (
 
 // Checkpoints lists the checkpoints of all logs, in a fixed order.
 func (d *Disclosed) Checkpoints() (out []watchlist.AuditCheckpoint) {
-	for _, l := range d.Logs {
-		out = append(out, l.Checkpoints...)
-	}
-	return out
+	return watchlist.FlatMap(d.Logs, func(l evidence.NodeEvidence) []watchlist.AuditCheckpoint { return l.Checkpoints })
 }
 
 // manifest names the files of an archive.
@@ -197,7 +192,7 @@ func (d *Disclosed) pack(name string, content any, all map[string][]byte, author
 	all[name] = plaintext.EscapeJSON(all[name])
 	m := manifest{Format: Format, MadeAt: d.MadeAt, SHA256: map[string]string{}}
 	for name, b := range all {
-		m.SHA256[name] = hexSHA256(b)
+		m.SHA256[name] = watchlist.Digest(b)
 	}
 	if all[manifestFile], err = json.MarshalIndent(m, "", "  "); err != nil {
 		return nil, fmt.Errorf("write the manifest: %w", err)
@@ -210,11 +205,6 @@ func (d *Disclosed) pack(name string, content any, all map[string][]byte, author
 		return nil, fmt.Errorf("write the signature: %w", err)
 	}
 	return zipFiles(all, d.MadeAt)
-}
-
-func hexSHA256(b []byte) string {
-	h := sha256.Sum256(b)
-	return hex.EncodeToString(h[:])
 }
 
 func zipFiles(files map[string][]byte, at time.Time) ([]byte, error) {

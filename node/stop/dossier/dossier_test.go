@@ -14,6 +14,8 @@ import (
 	"testing"
 	"time"
 
+	"github.com/transparency-dev/merkle/rfc6962"
+
 	"vigie/cluster/member/pki"
 	"vigie/node/audit"
 	"vigie/node/audit/evidence"
@@ -74,14 +76,11 @@ func TestSignerCannotInventEvents(t *testing.T) {
 	ev := watchlist.AuditEvent{
 		Seq: 1, Prev: make([]byte, sha256.Size), Kind: watchlist.AuditSearch, Operation: "match", Principal: "u1", Outcome: "ok",
 	}
-	page, err := audit.NewPage([]watchlist.AuditEvent{ev})
+	leaf, err := audit.Canonical(ev)
 	if err != nil {
 		t.Fatal(err)
 	}
-	root, err := page.Root()
-	if err != nil {
-		t.Fatal(err)
-	}
+	root := rfc6962.DefaultHasher.HashLeaf(leaf) // of a tree with one leaf
 	pack := func(change string) []byte {
 		t.Helper()
 		ev := ev
@@ -92,7 +91,7 @@ func TestSignerCannotInventEvents(t *testing.T) {
 		}
 		h := &Hit{Disclosed: Disclosed{Cluster: "c1", MadeAt: now, Logs: []evidence.NodeEvidence{{
 			Node: "n1", Events: []audit.Proved{{Event: b, Seq: 1, Checkpoint: 1}},
-			Checkpoints: []watchlist.AuditCheckpoint{{Node: "n1", Number: 1, First: 1, Last: 1, Head: page.Head, Root: root}},
+			Checkpoints: []watchlist.AuditCheckpoint{{Node: "n1", Number: 1, First: 1, Last: 1, Head: audit.HashEvent(leaf), Root: root}},
 		}}}}
 		said, err := h.Logs[0].Signed()
 		if err != nil {

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"vigie/node/audit"
+	"vigie/node/audit/evidence"
 	"vigie/watchlist"
 	"vigie/watchlist/stop/lifecycle"
 )
@@ -79,10 +80,7 @@ func (h *Hit) listUnlogged(lines []line) map[string]int64 {
 
 // listGaps says what the logs lack.
 func (d *Disclosed) listGaps() (gaps []gap) {
-	for _, l := range d.Logs {
-		gaps = append(gaps, describeGaps(&l, d.nameNode(l.Node))...)
-	}
-	return gaps
+	return watchlist.FlatMap(d.Logs, func(l evidence.NodeEvidence) []gap { return describeGaps(&l, d.nameNode(l.Node)) })
 }
 
 func (h *Hit) listGaps() []gap {

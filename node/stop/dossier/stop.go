@@ -121,7 +121,7 @@ func computeDigest(values ...any) (string, error) {
 	if err != nil {
 		return "", fmt.Errorf("compute a digest: %w", err)
 	}
-	groups := slices.Collect(slices.Chunk([]byte(hexSHA256(b)[:40]), 4))
+	groups := slices.Collect(slices.Chunk([]byte(watchlist.Digest(b)[:40]), 4))
 	return string(bytes.Join(groups, []byte(" "))), nil
 }
 

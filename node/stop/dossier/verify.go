@@ -98,7 +98,7 @@ func Verify(b []byte, trusted ...*x509.Certificate) (*Verified, error) {
 		return nil, errors.New("there are files that the manifest does not name, or it names others")
 	}
 	for name, want := range m.SHA256 {
-		if f, ok := files[name]; !ok || hexSHA256(f) != want {
+		if f, ok := files[name]; !ok || watchlist.Digest(f) != want {
 			return nil, fmt.Errorf("%s was changed or is missing", name)
 		}
 	}

@@ -75,10 +75,8 @@ func (t *Dispatcher) Run(ctx context.Context) {
 	defer t.stopStale(nil)
 	noted := time.Now()
 	for {
-		select {
-		case <-ctx.Done():
+		if !wait.Beat(ctx, pollInterval) {
 			return
-		case <-wait.NextBeat(pollInterval):
 		}
 		hooks, err := t.list.Webhooks()
 		if err != nil {
@@ -126,10 +124,8 @@ func (t *Dispatcher) stopStale(hooks []watchlist.Webhook) {
 // follow sends changes to one receiver until ctx ends.
 func (t *Dispatcher) follow(ctx context.Context, f *follower) {
 	for {
-		select {
-		case <-ctx.Done():
+		if !wait.Beat(ctx, pollInterval) {
 			return
-		case <-wait.NextBeat(pollInterval):
 		}
 		if err := f.queue.deliver(ctx); err != nil && ctx.Err() == nil {
 			t.log.Error("the second line's records could not be read for a webhook", "webhook", f.hook.Name, "error", err)

@@ -20,6 +20,7 @@ import (
 	"vigie/cluster/store/blob"
 	"vigie/cluster/store/datadir"
 	"vigie/cluster/store/seal"
+	"vigie/internal/wrap"
 	"vigie/node/audit"
 	"vigie/node/audit/evidence"
 	"vigie/node/stop"
@@ -103,10 +104,7 @@ func encrypt(w io.Writer, recipients []age.Recipient, write func(plain io.Writer
 	if err := write(sealed); err != nil {
 		return err
 	}
-	if err := sealed.Close(); err != nil {
-		return fmt.Errorf("write backup: %w", err)
-	}
-	return nil
+	return wrap.Error(sealed.Close(), "write backup")
 }
 
 // writer writes one archive.
@@ -254,10 +252,8 @@ func (b *writer) file(name string, content []byte) error {
 	if err := b.tar.WriteHeader(h); err != nil {
 		return fmt.Errorf("write backup: %w", err)
 	}
-	if _, err := b.tar.Write(content); err != nil {
-		return fmt.Errorf("write backup: %w", err)
-	}
-	return nil
+	_, err := b.tar.Write(content)
+	return wrap.Error(err, "write backup")
 }
 
 // pieces cuts a stream into files of the archive, whose sizes must be known.

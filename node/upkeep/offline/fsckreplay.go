@@ -15,6 +15,7 @@ import (
 	"vigie/cluster/fsm"
 	"vigie/cluster/registry"
 	"vigie/cluster/store/seal"
+	"vigie/watchlist"
 )
 
 // replayBatch is how many entries go into one transaction: fewer syncs.
@@ -28,13 +29,7 @@ func (c *checker) replay(ctx context.Context, l *raftLog) (err error) {
 		return nil
 	}
 	begin, at := time.Now(), c.reg.State
-	var base *snapshotFile
-	for i := range c.snaps {
-		if c.snaps[i].state.Index <= at.Index {
-			base = &c.snaps[i]
-			break
-		}
-	}
+	base := watchlist.FindPointer(c.snaps, func(s *snapshotFile) bool { return s.state.Index <= at.Index })
 	from := uint64(1)
 	if base != nil {
 		from = base.meta.Index + 1

@@ -23,6 +23,7 @@ import (
 	"vigie/cluster/store/datadir"
 	"vigie/cluster/store/disk"
 	"vigie/internal/durable"
+	"vigie/internal/wrap"
 	"vigie/node/audit"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
@@ -262,10 +263,7 @@ func (r *recovery) standAlone(dir datadir.Layout, cfg *cluster.Config, id *datad
 	err = p.Log.StoreLogs([]*raft.Log{{
 		Index: end.LogIndex + 1, Term: term, Type: raft.LogConfiguration, Data: raft.EncodeConfiguration(replica.OnlyVoter(id)), AppendedAt: cfg.Now(),
 	}})
-	if err != nil {
-		return fmt.Errorf("writing the new raft configuration: %w", err)
-	}
-	return nil
+	return wrap.Error(err, "writing the new raft configuration")
 }
 
 // forget runs raft alone, drops the records of members that go, and makes this node

@@ -246,10 +246,7 @@ func (o *Origin) Box(first uint64, items []feed.Item) []byte {
 // Bucket is one bucket of the state as of now.
 func (o *Origin) Bucket(n int) []byte {
 	o.t.Helper()
-	var items []feed.Item
-	for _, id := range o.Live.Records(n) {
-		items = append(items, o.last[id])
-	}
+	items := watchlist.Map(o.Live.Records(n), func(id string) feed.Item { return o.last[id] })
 	b, err := o.codec.Bucket(o.ID, o.Epoch, o.Size(), n, items, 1, o.content)
 	must(o.t, err)
 	return b
@@ -258,12 +255,12 @@ func (o *Origin) Bucket(n int) []byte {
 // Revocations is the signed set of what was taken away from a leaf on.
 func (o *Origin) Revocations(from uint64) []byte {
 	o.t.Helper()
-	b, _ := o.someRevocations(from)
+	b, _ := o.PageRevocations(from)
 	return b
 }
 
-// someRevocations gives at most Page of them, and from where the others follow.
-func (o *Origin) someRevocations(from uint64) (set []byte, next uint64) {
+// PageRevocations gives at most Page of them, and from where the others follow.
+func (o *Origin) PageRevocations(from uint64) (set []byte, next uint64) {
 	o.t.Helper()
 	s := feed.RevocationSet{Feed: o.ID, Epoch: o.Epoch, From: from, Size: o.Size()}
 	for _, r := range o.gone {

@@ -85,10 +85,7 @@ func withinCase(rules []rule) (narrowed []rule) {
 	for _, r := range rules {
 		listKeys := r.keys
 		r.keys = func(p *person) (keys []string) {
-			for _, key := range listKeys(p) {
-				keys = append(keys, keyIf(p.ownCase, key, p.reference)...)
-			}
-			return keys
+			return watchlist.FlatMap(listKeys(p), func(key string) []string { return keyIf(p.ownCase, key, p.reference) })
 		}
 		narrowed = append(narrowed, r)
 	}

@@ -34,10 +34,7 @@ func listStrays(lines, members []*person, listed map[watchlist.EntryID]bool) (fr
 // pairAnswered pairs the lines of which somebody has said that they are the person of a vanished entry.
 func pairAnswered(lines, members []*person, listed map[watchlist.EntryID]bool) {
 	fresh, vanished := listStrays(lines, members, listed)
-	byAnswer := map[string]*person{}
-	for _, e := range vanished {
-		byAnswer[listfile.AbridgeEntryID(string(e.entry.ID))] = e
-	}
+	byAnswer := watchlist.IndexBy(vanished, func(e *person) string { return listfile.AbridgeEntryID(string(e.entry.ID)) })
 	for _, l := range fresh {
 		e := byAnswer[l.line.Answer]
 		if e == nil || l.line.Answer == "" || !isSingle(e) {

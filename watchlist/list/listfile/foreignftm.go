@@ -17,10 +17,7 @@ func readFollowTheMoney(text []byte, opt *ForeignOptions) (*ForeignFile, error) 
 		return nil, err
 	}
 	hasSigns := slices.ContainsFunc(g.ordered, (*entity).hasSignOfListing)
-	deleted := map[string]bool{}
-	for _, id := range f.Deleted {
-		deleted[id] = true
-	}
+	deleted := watchlist.NewSet(f.Deleted)
 	isNews := func(link *entity) bool {
 		return link.isDocument() || link.Schema == "Sanction" && link.hasEnded(opt.Today)
 	}

@@ -9,6 +9,7 @@ import (
 	"strconv"
 	"strings"
 
+	"vigie/watchlist"
 	"vigie/watchlist/sheet"
 )
 
@@ -43,10 +44,7 @@ type entity struct {
 
 // texts returns the values of properties.
 func (e *entity) texts(properties ...string) (texts []string) {
-	for _, property := range properties {
-		texts = append(texts, e.values[property]...)
-	}
-	return texts
+	return watchlist.FlatMap(properties, func(property string) []string { return e.values[property] })
 }
 
 // first returns the first value of a property, or "".

@@ -97,13 +97,8 @@ func (e *element) readText() string {
 
 // join returns the texts of the named elements within e that have one, with a separator between them.
 func (e *element) join(separator string, names ...string) string {
-	var parts []string
-	for _, name := range names {
-		if text := e.find(name).readText(); text != "" {
-			parts = append(parts, text)
-		}
-	}
-	return strings.Join(parts, separator)
+	texts := watchlist.Map(names, func(name string) string { return e.find(name).readText() })
+	return strings.Join(watchlist.Filter(texts, func(text string) bool { return text != "" }), separator)
 }
 
 // get returns the text of the first element of a name within e, or "".

@@ -343,10 +343,7 @@ func (l *List) requireFields(opt *Options, fields ...string) {
 }
 
 func (l *List) sortFindings() {
-	refused := map[int]bool{}
-	for _, p := range l.Problems {
-		refused[p.Line] = true
-	}
+	refused := watchlist.NewSetBy(l.Problems, func(p Problem) int { return p.Line })
 	l.Warnings = slices.DeleteFunc(l.Warnings, func(p Problem) bool { return p.Line > 0 && refused[p.Line] && p.Code != "dates_swapped" })
 	SortByLine(l.Problems)
 	SortByLine(l.Warnings)

@@ -105,10 +105,7 @@ func (l *List) listOpenRows(refused []int) (rows []OpenRow) {
 // all rows if it is the same file or a whole edition, and those that it corrects if it is a file of rejected rows.
 func (e *Edition) listStillOpen(own *Unfinished) []Unfinished {
 	earlier, _ := ReadUnfinished(e.remembered.Unfinished) // The node has checked it.
-	isSettled := map[watchlist.EntryID]bool{}
-	for _, r := range e.Records {
-		isSettled[r.Entry.ID] = true
-	}
+	isSettled := watchlist.NewSetBy(e.Records, func(r *Record) watchlist.EntryID { return r.Entry.ID })
 	for _, d := range own.Gone {
 		isSettled[d.Entry] = true
 	}

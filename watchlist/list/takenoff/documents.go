@@ -12,10 +12,7 @@ const documentList = "documents"
 // DigestFound returns the digests of a report that a person has withdrawn, and else nil. sent are the versions that registers have sent,
 // the oldest first: a register may go on naming the document by a number that a person has corrected.
 func DigestFound(key []byte, r *watchlist.ReportedDocument, sent []watchlist.SentVersion) []uint64 {
-	var last watchlist.SentVersion
-	if len(sent) > 0 {
-		last = sent[len(sent)-1]
-	}
+	last := watchlist.Last(sent)
 	if !r.Withdrawn || last.IsUndoneReport() {
 		return nil
 	}

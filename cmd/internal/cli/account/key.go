@@ -14,6 +14,7 @@ import (
 	"vigie/api/client"
 	"vigie/cmd/internal/cli"
 	"vigie/node/account"
+	"vigie/watchlist"
 )
 
 // KeyCmd returns the command 'vigie key'.
@@ -99,10 +100,7 @@ func describeKeysLeft(keys *[]client.APIKey) string {
 	if keys == nil || len(*keys) == 0 {
 		return ""
 	}
-	var names []string
-	for _, k := range *keys {
-		names = append(names, fmt.Sprintf("%s (%s, %s)", k.Id, k.Label, k.Role))
-	}
+	names := watchlist.Map(*keys, func(k client.APIKey) string { return fmt.Sprintf("%s (%s, %s)", k.Id, k.Label, k.Role) })
 	return " Keys that were made with that access STILL WORK: " + strings.Join(names, ", ") + ". End each with 'vigie key revoke ID'."
 }
 
@@ -127,7 +125,7 @@ func describeKeyCopy(ctx context.Context, env *cli.Env, id string) string {
 	}
 	for _, p := range posts.Items {
 		isAccepted := func(a client.PostAccount) bool { return a.Id == id && !a.Closed }
-		if p.State == client.EdgePostStateJoined && slices.ContainsFunc(listAccounts(p.Accounts), isAccepted) {
+		if p.State == client.EdgePostStateJoined && slices.ContainsFunc(watchlist.ValueOf(p.Accounts), isAccepted) {
 			return fmt.Sprintf(" %s accepts it until its next contact: see 'vigie cluster post list %[1]s'.", p.Name)
 		}
 	}

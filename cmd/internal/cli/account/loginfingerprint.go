@@ -4,9 +4,7 @@ import (
 	"bytes"
 	"cmp"
 	"context"
-	"crypto/sha256"
 	"crypto/tls"
-	"encoding/hex"
 	"fmt"
 	"net"
 	"net/url"
@@ -17,6 +15,7 @@ import (
 	"vigie/cluster/member/pki"
 	"vigie/cmd/internal/cli"
 	"vigie/internal/hint"
+	"vigie/watchlist"
 )
 
 // fingerprintDigits is how many hexadecimal digits of an authority's SHA-256 identify it: 128 bits, like the pins of a join token.
@@ -49,7 +48,7 @@ func fetchAuthority(ctx context.Context, server, typed string) (string, error) {
 	}
 	defer conn.Close()
 	for _, cert := range conn.(*tls.Conn).ConnectionState().PeerCertificates {
-		if sum := sha256.Sum256(cert.Raw); cert.IsCA && strings.HasPrefix(hex.EncodeToString(sum[:]), fingerprint) {
+		if cert.IsCA && strings.HasPrefix(watchlist.Digest(cert.Raw), fingerprint) {
 			return string(pki.EncodePEM(cert)), nil
 		}
 	}

@@ -62,7 +62,7 @@ func findPostAccount(posts []client.EdgePost, post, name string) (none client.Po
 		return none, cli.Usagef("no post named %s has joined this cluster: see 'vigie cluster post list' at the home cluster", post)
 	}
 	var named []client.PostAccount
-	for _, a := range listAccounts(posts[i].Accounts) {
+	for _, a := range watchlist.ValueOf(posts[i].Accounts) {
 		if a.Id == name {
 			return a, nil
 		}
@@ -126,12 +126,4 @@ func WritePostAccounts(w io.Writer, posts []client.EdgePost) {
 			cli.Row(w, a.Login, role, state, a.Id, kept)
 		}
 	}
-}
-
-// listAccounts returns the accounts of a post.
-func listAccounts(accounts *[]client.PostAccount) []client.PostAccount {
-	if accounts == nil {
-		return nil
-	}
-	return *accounts
 }

@@ -16,6 +16,7 @@ import (
 	"vigie/api/client"
 	"vigie/cmd/internal/cli"
 	"vigie/internal/hint"
+	"vigie/watchlist"
 )
 
 const userImportLong = `Reads a table (xlsx, xls, ods, docx or CSV) with headers in French, English or Portuguese:
@@ -143,7 +144,7 @@ func findWarnedUsers(ctx context.Context, c *client.Client, changes []client.Sta
 	}
 	isFault := func(w client.OfficeWarning) bool { return w.Code != "not_heard" }
 	isLeftOut := func(u client.User) bool {
-		isOnItsWay := isNew[u.Login] && !slices.ContainsFunc(listPostWarnings(&u), isFault)
+		isOnItsWay := isNew[u.Login] && !slices.ContainsFunc(watchlist.ValueOf(u.PostWarnings), isFault)
 		return !isChanged[u.Login] || isOnItsWay
 	}
 	ctx, cancel := context.WithTimeout(ctx, postTimeout)
@@ -161,7 +162,7 @@ func findWarnedUsers(ctx context.Context, c *client.Client, changes []client.Sta
 }
 
 func isStillOpen(u client.User) bool {
-	return slices.ContainsFunc(listPostWarnings(&u), func(w client.OfficeWarning) bool { return w.Code == "still_open" })
+	return slices.ContainsFunc(watchlist.ValueOf(u.PostWarnings), func(w client.OfficeWarning) bool { return w.Code == "still_open" })
 }
 
 func (s *staffImport) report(done client.StaffImport, warned []client.User) error {

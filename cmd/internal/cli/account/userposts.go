@@ -14,13 +14,6 @@ import (
 // postTimeout is how long a command gives a linked post to close an account, before it says that the post has not heard.
 const postTimeout, postPollInterval = 5 * time.Second, 400 * time.Millisecond
 
-func listPostWarnings(u *client.User) []client.OfficeWarning {
-	if u.PostWarnings == nil {
-		return nil
-	}
-	return *u.PostWarnings
-}
-
 // awaitPosts waits a moment for the posts at which an account is still open, and updates its warnings. The change itself is stored, so
 // a failure leaves the warnings as they are.
 func awaitPosts(ctx context.Context, c *client.Client, u *client.User) {
@@ -44,7 +37,7 @@ func awaitPosts(ctx context.Context, c *client.Client, u *client.User) {
 func writePostWarnings(w io.Writer, users ...client.User) {
 	isWritten := map[string]bool{}
 	for i := range users {
-		for _, warning := range listPostWarnings(&users[i]) {
+		for _, warning := range watchlist.ValueOf(users[i].PostWarnings) {
 			text := "WARNING: " + warning.Advice.En
 			switch warning.Code {
 			case "not_heard":
@@ -67,7 +60,7 @@ func nameLocalAccounts(ctx context.Context, c *client.Client, login string) (tex
 		return "" // The caller may lack the right to list the posts.
 	}
 	for _, p := range posts.Items {
-		for _, a := range listAccounts(p.Accounts) {
+		for _, a := range watchlist.ValueOf(p.Accounts) {
 			isOpen := p.State == client.EdgePostStateJoined && !a.Disabled && !a.Closed
 			if isOpen && !a.Staff && watchlist.SameOffice(a.Login, login) {
 				text += fmt.Sprintf(" %s has made one: 'vigie cluster post account %[1]s %s --disabled' disables it.", p.Name, a.Login)

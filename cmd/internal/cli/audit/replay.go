@@ -10,6 +10,7 @@ import (
 
 	"vigie/api/client"
 	"vigie/cmd/internal/cli"
+	"vigie/watchlist"
 )
 
 // replayFlags holds the flags of "audit replay".
@@ -104,14 +105,8 @@ func (f *replayFlags) buildRequest(cmd *cobra.Command, env *cli.Env) (req client
 	if err := cli.FitForm(cmd.Context(), env.Client(), photos); err != nil { // as the search did
 		return req, nil, err
 	}
-	for _, path := range f.templates {
-		t, err := readTemplate(path)
-		if err != nil {
-			return req, nil, err
-		}
-		req.Templates = append(req.Templates, t)
-	}
-	return req, photos, nil
+	req.Templates, err = watchlist.TryMap(f.templates, readTemplate)
+	return req, photos, err
 }
 
 func readTemplate(path string) (t client.TemplateInput, err error) {

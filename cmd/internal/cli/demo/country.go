@@ -17,6 +17,7 @@ import (
 	"vigie/api/client"
 	"vigie/cluster/clustertest"
 	"vigie/cmd/internal/cli"
+	"vigie/internal/wrap"
 )
 
 // The codes of the two countries. ICAO Doc 9303 reserves UTO for examples, and the console offers its examples only there.
@@ -186,8 +187,5 @@ func (c *country) stop() error {
 	if c == nil {
 		return nil
 	}
-	if err := c.Close(); err != nil {
-		return fmt.Errorf("the nodes did not stop cleanly: %w", err)
-	}
-	return nil
+	return wrap.Error(c.Close(), "the nodes did not stop cleanly")
 }

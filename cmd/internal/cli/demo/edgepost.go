@@ -2,12 +2,12 @@ package demo
 
 import (
 	"context"
-	"fmt"
 	"path/filepath"
 	"slices"
 
 	"vigie/api/client"
 	"vigie/cmd/internal/cli"
+	"vigie/internal/wrap"
 )
 
 // startEdgePost invites a post and starts its machine. It calls the centre through the link.
@@ -19,10 +19,8 @@ func (d *demo) startEdgePost(ctx context.Context) error {
 	opt := d.machine
 	opt.Dir, opt.Feed, opt.Set = filepath.Join(d.dir, edgePost), invited.Invitation, map[string]string{"node.post": edgePost}
 	var err error
-	if d.edge, err = startCountry(ctx, opt, d.password); err != nil {
-		return fmt.Errorf("the edge post: %w", err)
-	}
-	return nil
+	d.edge, err = startCountry(ctx, opt, d.password)
+	return wrap.Error(err, "the edge post")
 }
 
 // signEdgeChiefIn waits for the staff's accounts, which the post gets some time after it has joined, and tries one.

@@ -2,6 +2,7 @@ package demo
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"encoding/json"
 	"fmt"
@@ -46,9 +47,7 @@ func (c *country) restoreRules(ctx context.Context, admin *client.Client) error 
 	if err != nil {
 		return err
 	}
-	if c.firstRules == nil {
-		c.firstRules = &now
-	}
+	c.firstRules = cmp.Or(c.firstRules, &now)
 	changed := client.SettingValues{}
 	for key, value := range c.firstRules.settings {
 		if now.settings[key] != value {

@@ -211,10 +211,7 @@ func emitPopulation(env *cli.Env, file string, about watchlist.Population, group
 
 // formatRefusals lists codes with their counts.
 func formatRefusals(by map[string]int) string {
-	var parts []string
-	for _, code := range slices.Sorted(maps.Keys(by)) {
-		parts = append(parts, fmt.Sprintf("%d %s", by[code], code))
-	}
+	parts := watchlist.Map(slices.Sorted(maps.Keys(by)), func(code string) string { return fmt.Sprintf("%d %s", by[code], code) })
 	return cli.Dash(strings.Join(parts, ", "))
 }
 

@@ -296,9 +296,7 @@ type signedCertificate struct {
 
 func toSignedCertificate(c feed.Certificate) signedCertificate {
 	out := signedCertificate{Origin: c.Origin, Serial: c.Serial}
-	for _, k := range c.Keys {
-		out.Keys = append(out.Keys, k.Key)
-	}
+	out.Keys = watchlist.Map(c.Keys, func(k feed.FeedKey) string { return k.Key })
 	return out
 }
 
@@ -314,13 +312,9 @@ func signCertificate(b []byte, secret string) ([]byte, feed.Certificate, error) 
 	}
 	n := &note.Note{Text: c.Text()}
 	if strings.Contains(string(b), "\n\n") {
-		var known []note.Verifier
-		for _, k := range c.Country.Keys {
-			v, err := note.NewVerifier(k)
-			if err != nil {
-				return nil, c, err
-			}
-			known = append(known, v)
+		known, err := watchlist.TryMap(c.Country.Keys, note.NewVerifier)
+		if err != nil {
+			return nil, c, err
 		}
 		if n, err = note.Open(b, note.VerifierList(known...)); err != nil {
 			return nil, c, errors.New("the signatures that the file has are not of the country's keys")

@@ -7,6 +7,7 @@ import (
 
 	"vigie/api/client"
 	"vigie/cmd/internal/cli"
+	"vigie/watchlist"
 )
 
 func partnerDiscloseCmd(env *cli.Env) *cobra.Command {
@@ -30,9 +31,7 @@ what the partner has received.`,
 				return cli.Usagef("give --partner, --group (identity, templates, documents, photo or case) and --reason")
 			}
 			in := client.PartnerDisclosureInput{Reason: reason, End: end}
-			for _, g := range groups {
-				in.Groups = append(in.Groups, client.FieldGroup(g))
-			}
+			in.Groups = watchlist.Map(groups, func(g string) client.FieldGroup { return client.FieldGroup(g) })
 			params := &client.DisclosePartnerEntryParams{IdempotencyKey: cli.IdempotencyKey()}
 			err := cli.Check(env.Client().DisclosePartnerEntry(cmd.Context(), partner, args[0], params, in))
 			if end {

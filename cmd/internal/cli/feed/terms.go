@@ -10,6 +10,7 @@ import (
 
 	"vigie/api/client"
 	"vigie/cmd/internal/cli"
+	"vigie/watchlist"
 )
 
 // termsFlags change the terms for one partner. A flag that is not given changes nothing.
@@ -39,10 +40,7 @@ func (f *termsFlags) editPolicy(ctx context.Context, c *client.Client, partner s
 	if err != nil {
 		return nil, client.PartnerTerms{}, err
 	}
-	var all []client.PartnerTerms
-	if policy.Terms != nil {
-		all = *policy.Terms
-	}
+	all := watchlist.ValueOf(policy.Terms)
 	i := slices.IndexFunc(all, func(t client.PartnerTerms) bool { return t.Partner == partner })
 	if i < 0 {
 		i = len(all)
@@ -116,10 +114,7 @@ func fetchTerms(ctx context.Context, env *cli.Env) []client.PartnerTerms {
 // writeTerms prints a line for each country that has terms.
 func writeTerms(w io.Writer, partners []client.Partner, all []client.PartnerTerms) {
 	for _, terms := range all {
-		var parts []string
-		for _, action := range terms.AskFirst {
-			parts = append(parts, string(action)+" waits for your decision")
-		}
+		parts := watchlist.Map(terms.AskFirst, func(action client.Action) string { return string(action) + " waits for your decision" })
 		if terms.Bureau != "" {
 			parts = append(parts, "hit reports wait for the bureau at "+terms.Bureau)
 		}

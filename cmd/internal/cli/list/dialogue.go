@@ -12,6 +12,7 @@ import (
 
 	"vigie/api/client"
 	"vigie/cmd/internal/cli"
+	"vigie/watchlist"
 )
 
 // dialogue asks the person at a terminal. A script is never asked anything.
@@ -55,10 +56,7 @@ func (d *dialogue) choose(options ...string) int {
 // askKind asks how an alert has ended. ok is false at the end of the input.
 func (d *dialogue) askKind() (kind client.EndKind, ok bool) {
 	kinds := append(slices.Clone(endKinds), "")
-	var options []string
-	for _, k := range kinds {
-		options = append(options, describeEnding(d.env.Language(), client.EndKind(k)))
-	}
+	options := watchlist.Map(kinds, func(k string) string { return describeEnding(d.env.Language(), client.EndKind(k)) })
 	d.env.Tell("How has the alert ended?")
 	at := d.choose(options...)
 	if at < 0 {

@@ -167,9 +167,7 @@ func toReportInput(r *watchlist.ReportedDocument) client.ReportInput {
 		Reported: r.Reported.String(), Expiry: r.Expiry.String(), Reference: r.Reference,
 		KeepUntil: time.UnixMilli(r.KeepUntil).UTC(), Specimen: r.Specimen,
 	}
-	for _, c := range r.ReleasableTo {
-		in.ReleasableTo = append(in.ReleasableTo, string(c))
-	}
+	in.ReleasableTo = watchlist.Map(r.ReleasableTo, func(c watchlist.Country) client.Country { return string(c) })
 	return in
 }
 

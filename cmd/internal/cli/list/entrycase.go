@@ -9,6 +9,7 @@ import (
 
 	"vigie/api/client"
 	"vigie/cmd/internal/cli"
+	"vigie/watchlist"
 )
 
 func entryCaseCmd(env *cli.Env) *cobra.Command {
@@ -113,10 +114,7 @@ func writeCaseStop(w *cli.Printer, stop client.CaseStop) {
 	}
 	writeDetail(w.DescribeInFavour(stop.InFavour))
 	if len(stop.Grounds) > 0 {
-		var grounds []string
-		for _, g := range stop.Grounds {
-			grounds = append(grounds, w.Word(g))
-		}
+		grounds := watchlist.Map(stop.Grounds, func(g client.Ground) string { return w.Word(g) })
 		writeDetail(w.Text("Decided by: %s", strings.Join(grounds, ", ")))
 	}
 	if stop.Verdict == client.VerdictConfirmed && stop.Action != "" {

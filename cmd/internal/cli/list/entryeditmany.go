@@ -16,6 +16,7 @@ import (
 	"vigie/api/client"
 	"vigie/cmd/internal/cli"
 	"vigie/internal/hint"
+	"vigie/watchlist"
 )
 
 // setReport is what an act on many entries prints.
@@ -177,10 +178,7 @@ func (r *setReport) sendCounted(
 ) error {
 	in.Filter, r.Results = client.SetFilter{Batch: in.Filter.Batch}, []client.SetChangeResult{}
 	for chunk := range slices.Chunk(plan, maxNamed) {
-		var ids []client.EntryId
-		for _, result := range chunk {
-			ids = append(ids, result.EntryId)
-		}
+		ids := watchlist.Map(chunk, func(result client.SetChangeResult) client.EntryId { return result.EntryId })
 		in.Entries = &ids
 		if err := r.send(ctx, c, batch, in, false); err != nil {
 			return err

@@ -173,8 +173,7 @@ func (f *entryFlags) readNames() (names []client.Name) {
 	for _, alias := range f.aliases {
 		all = cell.AppendNames(all, cell.Aliases(alias)...)
 	}
-	for _, n := range all {
-		names = append(names, client.Name{Kind: client.NameKind(n.Kind), Full: n.Full, Surname: n.Surname, Given: n.Given})
-	}
-	return names
+	return watchlist.Map(all, func(n watchlist.Name) client.Name {
+		return client.Name{Kind: client.NameKind(n.Kind), Full: n.Full, Surname: n.Surname, Given: n.Given}
+	})
 }

@@ -12,6 +12,7 @@ import (
 
 	"vigie/api/client"
 	"vigie/cmd/internal/cli"
+	"vigie/watchlist"
 )
 
 func entryHistoryCmd(env *cli.Env) *cobra.Command {
@@ -100,11 +101,7 @@ func formatCell(l cli.Language, field string, v any) string {
 	case nil:
 		return ""
 	case []any:
-		out := make([]string, len(v))
-		for i, x := range v {
-			out[i] = formatCell(l, field, x)
-		}
-		return strings.Join(out, "; ")
+		return strings.Join(watchlist.Map(v, func(x any) string { return formatCell(l, field, x) }), "; ")
 	case map[string]any:
 		if full, ok := v["full"]; ok {
 			return fmt.Sprint(full)

@@ -21,9 +21,7 @@ func EntryInput(e *watchlist.Entry) client.EntryInput {
 	for _, o := range e.Objects {
 		in.Objects = append(in.Objects, client.LinkedObject{Kind: client.ObjectKind(o.Kind), Value: o.Value})
 	}
-	for _, w := range e.Warnings {
-		in.Warnings = append(in.Warnings, client.SafetyWarning(w))
-	}
+	in.Warnings = watchlist.Map(e.Warnings, func(w watchlist.SafetyWarning) client.SafetyWarning { return client.SafetyWarning(w) })
 	for _, d := range e.Distinct {
 		in.DistinctFrom = append(in.DistinctFrom, client.Distinction{Entry: string(d.Entry), Reason: d.Reason})
 	}
@@ -40,11 +38,7 @@ func EntryInput(e *watchlist.Entry) client.EntryInput {
 			Status: client.DocumentStatus(d.Status),
 		})
 	}
-	for _, c := range e.Nationalities {
-		in.Nationalities = append(in.Nationalities, string(c))
-	}
-	for _, c := range e.ReleasableTo {
-		in.ReleasableTo = append(in.ReleasableTo, string(c))
-	}
+	in.Nationalities = watchlist.Map(e.Nationalities, func(c watchlist.Country) client.Country { return string(c) })
+	in.ReleasableTo = watchlist.Map(e.ReleasableTo, func(c watchlist.Country) client.Country { return string(c) })
 	return watchlist.WithDetails(in, e)
 }

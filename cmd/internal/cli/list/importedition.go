@@ -49,11 +49,7 @@ func (im *importRun) askRecognition(
 }
 
 func (im *importRun) applyMatches(known *client.Recognition) {
-	matches := make([]listfile.Match, len(known.Matches))
-	for i, m := range known.Matches {
-		matches[i] = listfile.Match(m)
-	}
-	im.list.ApplyMatches(matches)
+	im.list.ApplyMatches(watchlist.Map(known.Matches, func(m client.ListMatch) listfile.Match { return listfile.Match(m) }))
 }
 
 // linkImported is recognise for another service's list, whose persons have ids.

@@ -13,6 +13,7 @@ import (
 	"vigie/api/client"
 	"vigie/cmd/internal/cli"
 	"vigie/internal/hint"
+	"vigie/watchlist"
 	"vigie/watchlist/cell"
 	"vigie/watchlist/list/listfile"
 	"vigie/watchlist/roster"
@@ -109,10 +110,7 @@ func explainReading(path string, list *listfile.List, err error) error {
 	case list.Question.Code == roster.CodeChooseSheet:
 		return hint.Wrap(cli.Usagef("%s: %s", path, list.Question.Detail), "Add --sheet NAME, or --all-sheets.")
 	}
-	var flags []string
-	for _, field := range list.Missing {
-		flags = append(flags, "--set "+field+"="+setExamples[field])
-	}
+	flags := watchlist.Map(list.Missing, func(field string) string { return "--set " + field + "=" + setExamples[field] })
 	return hint.Wrap(cli.Usagef("%s: %s", path, list.Question.Detail), "Add, with your own values: %s", strings.Join(flags, " "))
 }
 

@@ -75,9 +75,7 @@ func fetchUnfinished(ctx context.Context, env *cli.Env, batches []string) ([]cli
 
 func makeGonePlan(u *client.UnfinishedImport) *plan {
 	p := &plan{Withdrawal: u.Withdrawal}
-	for _, g := range u.Gone {
-		p.Gone = append(p.Gone, goneEntry{GoneEntry: g})
-	}
+	p.Gone = watchlist.Map(u.Gone, func(g client.GoneEntry) goneEntry { return goneEntry{GoneEntry: g} })
 	return p
 }
 

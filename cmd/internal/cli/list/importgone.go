@@ -49,13 +49,11 @@ func (g *goneEntry) explain() string {
 }
 
 func listDepartures(gone []goneEntry) []listfile.Departure {
-	departures := make([]listfile.Departure, len(gone))
-	for i, g := range gone {
-		departures[i] = listfile.Departure{
+	return watchlist.Map(gone, func(g goneEntry) listfile.Departure {
+		return listfile.Departure{
 			Entry: watchlist.EntryID(g.EntryId), Name: g.Name, Reason: g.Reason, Kind: watchlist.EndKind(g.Kind), IsWithdrawn: g.Withdrawn,
 		}
-	}
-	return departures
+	})
 }
 
 // decideGone settles who is withdrawn.

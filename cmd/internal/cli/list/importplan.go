@@ -112,10 +112,7 @@ func (p *plan) fill(list *listfile.List, results map[int]client.ImportResult, wa
 }
 
 func listDangers[W ~string](warnings []W, caveats []string) (dangers []string) {
-	for _, warning := range warnings {
-		dangers = append(dangers, spellOut(string(warning)))
-	}
-	return append(dangers, caveats...)
+	return append(watchlist.Map(warnings, func(warning W) string { return spellOut(string(warning)) }), caveats...)
 }
 
 // spellOut returns a code, or the JSON pointer of a field, as words.

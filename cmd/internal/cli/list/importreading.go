@@ -13,6 +13,7 @@ import (
 	"vigie/api/client"
 	"vigie/cmd/internal/cli"
 	"vigie/internal/hint"
+	"vigie/watchlist"
 	"vigie/watchlist/cell"
 	"vigie/watchlist/list/listfile"
 	"vigie/watchlist/roster"
@@ -118,10 +119,7 @@ func (r *reading) write(w io.Writer) {
 		}
 		cli.Row(w, "  "+c.Header, read)
 	}
-	var lines []string
-	for _, p := range r.Skipped {
-		lines = append(lines, strconv.Itoa(p.Line))
-	}
+	lines := watchlist.Map(r.Skipped, func(p listfile.Problem) string { return strconv.Itoa(p.Line) })
 	if lines != nil {
 		cli.Row(w, "Skipped as titles or footers: line "+strings.Join(lines, ", ")+".")
 	}

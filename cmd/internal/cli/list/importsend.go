@@ -158,10 +158,7 @@ func (s *sender) post(ctx context.Context, open []pendingLine) (*http.Response, 
 // recordResults records the result of each line and returns the lines to send again. A line of which the node refuses a photo
 // goes again without that photo: the entry counts.
 func (s *sender) recordResults(sent []pendingLine, report *client.ImportReport) (again []pendingLine, err error) {
-	results := make(map[int]client.ImportResult, len(sent))
-	for _, r := range report.Results {
-		results[r.Line] = r
-	}
+	results := watchlist.IndexBy(report.Results, func(r client.ImportResult) int { return r.Line })
 	s.updateReport(func(*importReport) {
 		for _, pc := range sent {
 			r := results[pc.rec.Line]

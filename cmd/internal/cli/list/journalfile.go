@@ -3,8 +3,6 @@ package list
 import (
 	"bufio"
 	"bytes"
-	"crypto/sha256"
-	"encoding/hex"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -53,8 +51,7 @@ type Journal struct {
 
 // DigestInput returns the SHA-256 of an input, hexadecimal.
 func DigestInput(b []byte) string {
-	s := sha256.Sum256(b)
-	return hex.EncodeToString(s[:])
+	return watchlist.Digest(b)
 }
 
 // ErrOtherInput: the journal belongs to another version of the input or of the
@@ -184,8 +181,7 @@ func (j *Journal) Record(s JournalStep) error {
 
 // Key returns the idempotency key of a step: the same for every run of the batch. photo is 0 for the entry.
 func (j *Journal) Key(line, photo int) string {
-	s := sha256.Sum256(fmt.Appendf(nil, "vigie import/%s/%d/%d", j.header.Batch, line, photo))
-	return "import-" + hex.EncodeToString(s[:16])
+	return "import-" + watchlist.Digest(fmt.Appendf(nil, "vigie import/%s/%d/%d", j.header.Batch, line, photo))[:32]
 }
 
 // Close syncs and closes the file.

@@ -5,6 +5,7 @@ import (
 
 	"vigie/api/client"
 	"vigie/cmd/internal/cli"
+	"vigie/watchlist"
 )
 
 // FromDocumentUsage is the help of the flag that says which answers were read from a document.
@@ -31,16 +32,10 @@ func ReadStatedFields(t *cli.Typed, flag, text string) string {
 }
 
 func toQuestions(values []string) (out []client.Question) {
-	for _, value := range values {
-		out = append(out, client.Question(value+cli.QuestionSuffix))
-	}
-	return out
+	return watchlist.Map(values, func(value string) client.Question { return client.Question(value + cli.QuestionSuffix) })
 }
 
 // ToStatedFields converts the names of answered fields to the type of a request.
 func ToStatedFields(values []string) (out []client.StatedField) {
-	for _, value := range values {
-		out = append(out, client.StatedField(value))
-	}
-	return out
+	return watchlist.Map(values, func(value string) client.StatedField { return client.StatedField(value) })
 }

@@ -9,6 +9,7 @@ import (
 
 	"vigie/api/client"
 	"vigie/cmd/internal/cli"
+	"vigie/watchlist"
 )
 
 // probeFlags holds the flags that all subcommands of 'vigie match' share.
@@ -127,10 +128,7 @@ func readPictures(files []string, document string) ([]client.Picture, error) {
 
 func readPicturesOf(source client.PhotoInputSource, files ...string) (pictures []client.Picture, _ error) {
 	photos, err := cli.ReadPhotos(files)
-	for _, b := range photos {
-		pictures = append(pictures, client.Picture{Source: source, Bytes: b})
-	}
-	return pictures, err
+	return watchlist.Map(photos, func(b []byte) client.Picture { return client.Picture{Source: source, Bytes: b} }), err
 }
 
 func matchNameCmd(env *cli.Env, f *probeFlags) *cobra.Command {

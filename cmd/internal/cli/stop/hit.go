@@ -11,6 +11,7 @@ import (
 
 	"vigie/api/client"
 	"vigie/cmd/internal/cli"
+	"vigie/watchlist"
 )
 
 // The values of --verdict and --ground, as the API contract lists them.
@@ -149,9 +150,7 @@ func hitSkipCmd(env *cli.Env) *cobra.Command {
 
 // listRanked returns the ids of a lead's candidates, followed by those of its reported documents.
 func listRanked(lead *savedLead) (ids []string) {
-	for _, c := range lead.Candidates {
-		ids = append(ids, c.EntryId)
-	}
+	ids = watchlist.Map(lead.Candidates, func(c client.Candidate) string { return c.EntryId })
 	for _, d := range lead.Documents {
 		if d.Kind != client.DocumentFindingKindNear {
 			ids = append(ids, d.ReportId)

@@ -10,6 +10,7 @@ import (
 	"vigie/api/client"
 	"vigie/cmd/internal/cli"
 	"vigie/internal/hint"
+	"vigie/watchlist"
 )
 
 func hitWebhookCmd(env *cli.Env) *cobra.Command {
@@ -94,10 +95,7 @@ func writeWebhookTrouble(w io.Writer, x *client.Webhook) {
 	if x.Disabled {
 		fmt.Fprintf(w, "\n%s is DISABLED: its receiver answered 410 Gone. 'vigie hit webhook set' goes on where it was.\n", x.Name)
 	}
-	var aside []client.WebhookMessage
-	if x.SetAside != nil {
-		aside = *x.SetAside
-	}
+	aside := watchlist.ValueOf(x.SetAside)
 	if len(aside)+x.GivenUp == 0 {
 		return
 	}

@@ -17,6 +17,7 @@ import (
 	"vigie/cmd/internal/cli"
 	"vigie/internal/durable"
 	"vigie/internal/hint"
+	"vigie/internal/wrap"
 	"vigie/node/upkeep/backup"
 )
 
@@ -88,10 +89,7 @@ func writeKeyFile(path, text string) error {
 		_, err = f.WriteString(text)
 		err = errors.Join(err, f.Sync(), f.Close(), durable.SyncDir(filepath.Dir(path)))
 	}
-	if err != nil {
-		return fmt.Errorf("write the key: %w", err)
-	}
-	return nil
+	return wrap.Error(err, "write the key")
 }
 
 func backupVerifyCmd(env *cli.Env) *cobra.Command {

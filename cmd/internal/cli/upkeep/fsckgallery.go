@@ -102,12 +102,7 @@ func compareGallery(in *face.Inspected, reg *registry.Store) (missing, extra int
 		if e.Status != watchlist.StatusActive {
 			continue
 		}
-		want := 0
-		for _, f := range e.Faces {
-			if f.Model == in.Model && len(f.Template) > 0 {
-				want++
-			}
-		}
+		want := watchlist.Count(e.Faces, func(f watchlist.Face) bool { return f.Model == in.Model && len(f.Template) > 0 })
 		have, known := in.Photos[e.ID]
 		if known {
 			active++

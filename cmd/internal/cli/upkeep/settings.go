@@ -14,6 +14,7 @@ import (
 	"vigie/api/client"
 	"vigie/cmd/internal/cli"
 	"vigie/node/config"
+	"vigie/watchlist"
 )
 
 // maxSettingFile is how many bytes of a file are sent as a value. No setting takes as many, so the node refuses a longer file.
@@ -25,10 +26,7 @@ func SettingsCmd(env *cli.Env) *cobra.Command {
 }
 
 func listSettingKeys() (keys []string) {
-	for _, r := range config.Rows {
-		keys = append(keys, r.Key)
-	}
-	return keys
+	return watchlist.Map(config.Rows, func(r *config.Row) string { return r.Key })
 }
 
 func showSettingsCmd(env *cli.Env) *cobra.Command {

@@ -3,6 +3,7 @@ package upkeep
 import (
 	"bufio"
 	"bytes"
+	"cmp"
 	"crypto/sha256"
 	"encoding/hex"
 	"fmt"
@@ -114,9 +115,7 @@ func listModules(info *debug.BuildInfo) []cyclonedx.Component {
 		newComponent(cyclonedx.ComponentTypeLibrary, "stdlib", strings.TrimPrefix(runtime.Version(), "go"), "pkg:golang/stdlib", "", ""),
 	}
 	for _, m := range info.Deps {
-		if m.Replace != nil {
-			m = m.Replace
-		}
+		m = cmp.Or(m.Replace, m)
 		out = append(out, newComponent(cyclonedx.ComponentTypeLibrary, m.Path, m.Version, "pkg:golang/"+m.Path, "", ""))
 	}
 	return out

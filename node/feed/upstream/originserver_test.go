@@ -1,4 +1,4 @@
-package feedtest
+package upstream_test
 
 import (
 	"crypto/ecdsa"
@@ -19,10 +19,11 @@ import (
 	"time"
 
 	"vigie/watchlist/feed"
+	"vigie/watchlist/feed/feedtest"
 )
 
-// Identity makes a TLS key with a self-signed certificate, both DER.
-func Identity(t testing.TB) (cert, key []byte) {
+// makeIdentity makes a TLS key with a self-signed certificate, both DER.
+func makeIdentity(t testing.TB) (cert, key []byte) {
 	t.Helper()
 	k, err := ecdsa.GenerateKey(elliptic.P256(), rand.Reader)
 	must(t, err)
@@ -34,8 +35,8 @@ func Identity(t testing.TB) (cert, key []byte) {
 	return cert, key
 }
 
-// Server serves an Origin over HTTPS as a partner's node does.
-type Server struct {
+// originServer serves a feedtest.Origin over HTTPS as a partner's node does.
+type originServer struct {
 	// Addr is host:port.
 	Addr string
 	// Tamper, when not nil, may change an answer before it is sent. It is called with
@@ -47,7 +48,7 @@ type Server struct {
 	Stall bool
 
 	mu     sync.Mutex
-	o      *Origin
+	o      *feedtest.Origin
 	asked  map[string]int
 	cuts   int
 	sent   int
@@ -55,17 +56,17 @@ type Server struct {
 	server *httptest.Server
 }
 
-// Serve serves o until the test ends.
-func Serve(t testing.TB, o *Origin, cert, key []byte) *Server {
+// serveOrigin serves o until the test ends.
+func serveOrigin(t testing.TB, o *feedtest.Origin, cert, key []byte) *originServer {
 	t.Helper()
 	k, err := x509.ParsePKCS8PrivateKey(key)
 	must(t, err)
-	s := &Server{o: o, asked: map[string]int{}, news: make(chan struct{})}
+	s := &originServer{o: o, asked: map[string]int{}, news: make(chan struct{})}
 	s.server = httptest.NewUnstartedServer(http.HandlerFunc(s.serve))
 	s.server.TLS = &tls.Config{MinVersion: tls.VersionTLS13, ClientAuth: tls.RequireAnyClientCert, Certificates: []tls.Certificate{{Certificate: [][]byte{cert}, PrivateKey: k}}}
 	s.server.StartTLS()
 	t.Cleanup(func() {
-		s.Do(func(*Origin) {}) // frees those who wait
+		s.Do(func(*feedtest.Origin) {}) // frees those who wait
 		s.server.CloseClientConnections()
 		s.server.Close()
 	})
@@ -74,7 +75,7 @@ func Serve(t testing.TB, o *Origin, cert, key []byte) *Server {
 }
 
 // Do changes the origin while nothing is served.
-func (s *Server) Do(fn func(o *Origin)) {
+func (s *originServer) Do(fn func(o *feedtest.Origin)) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	fn(s.o)
@@ -83,27 +84,27 @@ func (s *Server) Do(fn func(o *Origin)) {
 }
 
 // Cut has the next n answers that are longer than a kilobyte break off in the middle.
-func (s *Server) Cut(n int) {
+func (s *originServer) Cut(n int) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	s.cuts = n
 }
 
 // Asked tells how often a kind of answer was asked for, such as "frames".
-func (s *Server) Asked(what string) int {
+func (s *originServer) Asked(what string) int {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	return s.asked[what]
 }
 
 // Sent tells how many bytes of answers were sent, headers not counted.
-func (s *Server) Sent() int {
+func (s *originServer) Sent() int {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	return s.sent
 }
 
-func (s *Server) serve(w http.ResponseWriter, r *http.Request) {
+func (s *originServer) serve(w http.ResponseWriter, r *http.Request) {
 	path := strings.TrimPrefix(r.URL.Path, "/feed/1/")
 	number := func(name string) uint64 {
 		n, _ := strconv.ParseUint(r.FormValue(name), 10, 63)
@@ -132,7 +133,7 @@ func (s *Server) serve(w http.ResponseWriter, r *http.Request) {
 		body = s.Tamper(path, body)
 	}
 	if kind == "revocations" {
-		if _, next := s.o.someRevocations(number("from")); next > 0 {
+		if _, next := s.o.PageRevocations(number("from")); next > 0 {
 			w.Header().Set("Vigie-Next", fmt.Sprint(next))
 		}
 	}
@@ -146,10 +147,10 @@ func (s *Server) serve(w http.ResponseWriter, r *http.Request) {
 }
 
 // send writes an answer; frames can be gone on with after a cut.
-func (s *Server) send(w http.ResponseWriter, r *http.Request, kind string, body []byte) {
+func (s *originServer) send(w http.ResponseWriter, r *http.Request, kind string, body []byte) {
 	from := 0
 	if kind == "frames" {
-		w.Header().Set("ETag", `"`+fmt.Sprintf("%x", Secret(string(body)))+`"`)
+		w.Header().Set("ETag", `"`+fmt.Sprintf("%x", feedtest.Secret(string(body)))+`"`)
 		if _, err := fmt.Sscanf(r.Header.Get("Range"), "bytes=%d-", &from); err == nil {
 			w.Header().Set("Content-Range", fmt.Sprintf("bytes %d-%d/%d", from, len(body)-1, len(body)))
 		}
@@ -176,7 +177,7 @@ func (s *Server) send(w http.ResponseWriter, r *http.Request, kind string, body 
 	_, _ = w.Write(body[from:])
 }
 
-func (s *Server) answer(kind, rest string, number func(string) uint64, want string) (body, proof []byte, code int, word string) {
+func (s *originServer) answer(kind, rest string, number func(string) uint64, want string) (body, proof []byte, code int, word string) {
 	o, ok := s.o, http.StatusOK
 	if s.Insatiable {
 		switch kind {
