@@ -17,7 +17,6 @@ const day = 24 * 3600 * 1000
 
 /** Days ahead as a date field wants it. */
 export function ahead(days: number): string {
-  // eslint-disable-next-line svelte/prefer-svelte-reactivity -- The date is only written out.
   return new Date(untrack(() => session.nodeNow) + days * day).toISOString().slice(0, 10)
 }
 
