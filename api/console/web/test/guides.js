@@ -42,7 +42,8 @@ async function fill(values) {
 async function open(key) {
   const link = page.getByRole('navigation').getByRole('link', { name: say(key), exact: true })
   await link.click()
-  await page.getByRole('heading', { level: 1 }).and(page.locator(':focus')).or(link.and(page.locator(':focus'))).waitFor()
+  // The focus stays on the link, or goes on to the heading, and from there to the row that was opened last.
+  await page.getByRole('heading', { level: 1 }).or(link).or(page.locator('[data-row] a')).and(page.locator(':focus')).waitFor()
 }
 
 const inspected = new Set()
@@ -419,6 +420,20 @@ for (const [role, tasks] of Object.entries({ keeper, administrator, auditor })) 
   }
 }
 
+test('a list that arrives late leaves the focus to somebody who is typing', async () => {
+  page = seats.keeper.page
+  await openPerson('Mamadou DIALLO')
+  const { promise: isTyping, resolve: beginTyping } = Promise.withResolvers()
+  await page.route('**/v1/entries/search*', (route) => isTyping.then(() => route.continue()), { times: 1 })
+  await open('nav.entries')
+  await page.getByRole('heading', { name: say('nav.entries'), level: 1 }).and(page.locator(':focus')).waitFor()
+  await fill({ 'case': 'DK' })
+  beginTyping()
+  await page.locator('[data-row] a').first().waitFor()
+  await page.keyboard.type('R')
+  assert.equal(await (await findField('case')).inputValue(), 'DKR')
+})
+
 /** Opens a screen anew, and waits until it has read all that it shows. */
 async function revisit(address) {
   await visit(page, 'password')
@@ -429,7 +444,8 @@ async function revisit(address) {
 
 test('what is typed outlasts other screens, but for secrets, and goes with the person', async () => {
   page = seats.administrator.page
-  const { items: [{ id }] } = await cluster.vigie('entry', 'list', '--case', 'ENQ', '--status', 'active')
+  // The review shows only entries that are due.
+  const { id } = await addPerson(cluster, 'Demba WXOREVOIR', { review_by: new Date(Date.now() + 7 * 86_400_000).toISOString() })
   const forms = {
     'figures/privacy': 'paper.controller', 'log/journal': 'dossier.recipient', 'log': 'trail.entry', 'entries/new': 'column.surname',
     'entries/names': 'family.spelling', [`entries/due/${id}`]: 'due.assessment', 'accounts/settings/sign_in': 'reason',

@@ -107,7 +107,8 @@
   onMount(async () => {
     await refresh()
     await tick()
-    section?.querySelector<HTMLElement>(`[data-row="${place.opened}"] a`)?.focus()
+    const isTyping = document.activeElement?.matches('input, select, textarea')
+    if (!isTyping) section?.querySelector<HTMLElement>(`[data-row="${place.opened}"] a`)?.focus()
     place.opened = ''
   })
 </script>
