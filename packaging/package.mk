@@ -36,10 +36,11 @@ WARN_OF_MODELS = for model in $(RECOMMENDED); do [ -f var/deb/usr/share/vigie/mo
   echo "*** The package LACKS the recommended $$model, and misses more faces. Build it again with internet, or FROM=DIR." >&2; done
 PACKAGED = $(addprefix $(if $(IS_CROSS),var/arm64/)bin/,vigie vigie-decode)
 CROSS_SHLIBDEPS = CC=aarch64-linux-gnu-gcc dpkg-architecture -aarm64 -c dpkg-shlibdeps -S$(SYSROOT) -l$(SYSROOT_LIBS)
-SHLIBDEPS = $(if $(IS_CROSS),$(CROSS_SHLIBDEPS),dpkg-shlibdeps -l/usr/lib/$$(/usr/bin/g++ -print-multiarch))
+SHLIBDEPS = $(if $(IS_CROSS),$(CROSS_SHLIBDEPS),dpkg-shlibdeps -l/usr/lib/$$($(DEBIAN_CXX) -print-multiarch))
 
 # The package must run on a bare Debian, whose C++ library is older than what a newer compiler asks for.
-deb: VIGIE_CXX = /usr/bin/g++
+DEBIAN_CXX := /usr/bin/g++
+deb: VIGIE_CXX = $(DEBIAN_CXX)
 # A cross-build also needs this machine's program, which converts the models and writes the completions.
 deb: APT += dpkg-dev $(if $(IS_CROSS),$(CROSS_APT))
 deb: release $(if $(IS_CROSS),$(PACKAGED) var/arm64/libonnxruntime.so.1) ## bin/vigie_VERSION_ARCH.deb; ARCH=arm64 cross-builds it

@@ -15,8 +15,10 @@ IS_LARGE = $(filter large,$(SIZE))
 
 # The commits of the releases, from the oldest to the last. Tests and benchmarks run them beside this tree.
 RELEASES := 0060e6d0 53427f55 a905abc0 cf1cf5e1 3f5d3178 fe0a5f5f 2c46894a 53fa95c2
-# In the source of a release, this chooses its own compiler, with the header that cxx-portable adds today.
-AS_RELEASED = CGO_CXXFLAGS='$(CGO_CXXFLAGS) -include cstdint' PATH="$$PWD/matcher/face/dlib:$$PATH" CXX=$$(basename matcher/face/dlib/cxx-*)
+# In the source of a release, this goes before the go command. It chooses the release's own compiler, with the header that cxx-portable
+# adds today, and replaces a linker script that Go no longer takes by the library that it stood for.
+AS_RELEASED = ln -sf $$(g++ -print-file-name=libopenblas.so) matcher/face/dlib/libcblas.so && \
+  CGO_CXXFLAGS='$(CGO_CXXFLAGS) -include cstdint' PATH="$$PWD/matcher/face/dlib:$$PATH" CXX=$$(basename matcher/face/dlib/cxx-*)
 $(RELEASES:%=var/bench/vigie-%): var/bench/vigie-%: | deps
 	@rm -rf $@.src && mkdir -p $@.src
 	git archive $* | tar -x -C $@.src
@@ -24,8 +26,6 @@ $(RELEASES:%=var/bench/vigie-%): var/bench/vigie-%: | deps
 	$(MAKE) --no-print-directory -C $@.src deps
 	@# A browser test keeps the last release's console open across an upgrade.
 	$(if $(filter $*,$(lastword $(RELEASES))),$(MAKE) --no-print-directory -C $@.src console)
-	@# Go no longer takes the linker script that stood for this library.
-	ln -sf $$(g++ -print-file-name=libopenblas.so) $@.src/matcher/face/dlib/libcblas.so
 	cd $@.src && $(AS_RELEASED) $(GO) build -ldflags '-X main.version=$*' -o $(CURDIR)/$@ ./cmd/vigie
 	@rm -rf $@.src
 
@@ -132,13 +132,14 @@ var/appliance/disk: var/appliance/$(lastword $(RELEASES)).deb tools/applianceima
 	tools/applianceimage.sh $(@D) amd64 $<
 
 # A release's package, made by its own Makefile from this tree's downloads. It lacks the recommended models, which the upgrade brings.
+var/appliance/%.deb: VIGIE_CXX = $(DEBIAN_CXX)
 var/appliance/%.deb: | deps $(MODELS) $(RUNTIME) $(FACES)
 	@rm -rf $@.src && mkdir -p $@.src/var/models
 	git archive $* | tar -x -C $@.src
 	cp $(MODELS) $(RUNTIME) $@.src/var/models
 	cp -r var/demo-faces $@.src/var
 	cd $@.src && $(AS_RELEASED) $(GO) build -buildvcs=false -ldflags '-s -X main.version=$*' -o bin/vigie ./cmd/vigie
-	$(MAKE) --no-print-directory -C $@.src --old-file=release bin/vigie-decode deb 'VERSION=$$(TREE_VERSION)'
+	$(MAKE) --no-print-directory -C $@.src --old-file=release bin/vigie-decode deb 'VERSION=$$(TREE_VERSION)' "SHLIBDEPS=$(SHLIBDEPS)"
 	mv $@.src/bin/*.deb $@
 	@rm -rf $@.src
 
