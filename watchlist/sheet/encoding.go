@@ -87,14 +87,14 @@ func listAccentedWords(text string) iter.Seq[string] {
 const (
 	accents     = "àáâãäçèéêëíîïñóôõöùúûüœÀÁÂÃÄÇÈÉÊËÍÎÏÑÓÔÕÖÙÚÛÜŒ"
 	letters     = "A-Za-z" + accents
-	punctuation = "\u00a0‘’“”«»–—…°ºª€²"
+	punctuation = "\u00a0‘’´“”«»–—…°ºª€²"
 )
 
 var (
 	// misspelt matches a word that no Western language writes, and doubtful one in which punctuation may stand for a letter.
 	misspelt = lazyregexp.New(`[` + letters + `][^` + letters + punctuation + `]|[^•£` + letters + punctuation + `][` + letters + `]|` +
 		`[a-z][À-ÞŒ]|[a-z][‘“”][a-z]|Õ[^Ee]|œ([^iu]|$)|[çÇ]([^aouãõâûAOUÃÕÂÛ]|$)`)
-	doubtful = lazyregexp.New(`[A-Za-z]{2}[^A-Za-z°º€²]|[A-Za-z][^A-Za-z°º€²’]`)
+	doubtful = lazyregexp.New(`[A-Za-z]{2}[^A-Za-z°º€²´]|[A-Za-z][^A-Za-z°º€²´’]`)
 )
 
 // findGarbledWord returns the first bad word of a text that was read in a wrong code page, or "". A few bad words among many
