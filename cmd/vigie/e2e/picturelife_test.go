@@ -66,7 +66,7 @@ func TestE2EPictureTravels(t *testing.T) {
 	withFaces := clustertest.Options{Nodes: 1, Faces: true, ModelsDir: models}
 	o, mali, dir := newOutpostOf(t, withFaces), startNodes(t, describeMali()), t.TempDir()
 	v, entry := o.homeV, sharePicture(t, o.home, mali)
-	v.has(v.ok("entry", "get", entry), "goes free by lying")
+	v.has(v.ok("entry", "get", entry), "it has no usable face, and finds nobody")
 	o.opt.Set = map[string]string{"faces.post_copies": "true"}
 	o.join()
 	o.awaitPhotoCopies(1)
