@@ -164,13 +164,13 @@ func TestE2EBackupsGoToRealServers(t *testing.T) {
 				v.setDestination(refusal.to, refusal.secret)
 				expectFailure(refusal.cause)
 			}
-			sendLargeFile(t, v, c, server)
+			v.setDestination(server.to, server.secret)
 			expectSuccess()
 
 			must(t, server.process.Signal(syscall.SIGSTOP))
 			expectFailure("stopped answering")
 			v.has(v.ok("backup", "list"), "UNKNOWN", "does not answer")
-			must(t, server.process.Signal(syscall.SIGCONT))
+			sendLargeFile(t, v, c, server)
 			expectSuccess()
 
 			filler := filepath.Join(server.disk, "filler")
@@ -215,14 +215,15 @@ func checkDestination(t *testing.T, v *cli, c *clustertest.Cluster, key string) 
 	v.ok("backup", "verify", file, "--identity", key)
 }
 
-// sendLargeFile puts a file that goes in several parts in the place of the last backup, and has it sent and fetched back.
+// sendLargeFile puts a file that goes in several parts in the place of the backup that the stopped server has not taken. It lets the
+// server go on, and fetches the file back once the node has sent it unasked.
 func sendLargeFile(t *testing.T, v *cli, c *clustertest.Cluster, server *backupServer) {
 	content := make([]byte, 40<<20)
 	for i := range content {
 		content[i] = byte(i % 251)
 	}
 	local := writeFile(t, filepath.Join(c.Dir(0), "data", "backups", v.listBackups().Last.Name), content)
-	v.setDestination(server.to, server.secret)
+	must(t, server.process.Signal(syscall.SIGCONT))
 	v.awaitBackupTasks()
 	must(t, os.Remove(local))
 	v.ok("backup", "fetch", "--out", local)

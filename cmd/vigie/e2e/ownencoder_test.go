@@ -12,7 +12,6 @@ import (
 
 	"vigie/api/client"
 	"vigie/cluster/clustertest"
-	"vigie/internal/durable"
 	"vigie/internal/testkit"
 	"vigie/matcher/eval/evalfaces"
 	"vigie/matcher/face/onnx/onnxtest"
@@ -38,10 +37,19 @@ func newWorkshop(t *testing.T, model []byte) *workshop {
 // follow types the command of the guide that begins with some words, with more flags.
 func (w *workshop) follow(begin, more string) string {
 	w.t.Helper()
+	return w.runLine(w.findLine(begin) + " " + more)
+}
+
+// findLine returns the command of the guide that begins with some words.
+func (w *workshop) findLine(begin string) string {
 	lines := listShellLines(readSection(w.t, matchingGuide, ownEncoderSection))
-	line := lines[slices.IndexFunc(lines, func(line string) bool { return strings.HasPrefix(line, begin) })]
+	return lines[slices.IndexFunc(lines, func(line string) bool { return strings.HasPrefix(line, begin) })]
+}
+
+func (w *workshop) runLine(line string) string {
+	w.t.Helper()
 	line = strings.NewReplacer("/usr/share/vigie/models", w.models, "vigie ", `"$0" `).Replace(line)
-	script := "VIGIE_MODELS=" + w.models + " VIGIE_CONFIG=none.yaml " + line + " " + more + " 2>notes || { cat notes; false; }"
+	script := "VIGIE_MODELS=" + w.models + " VIGIE_CONFIG=none.yaml " + line + " 2>notes || { cat notes; false; }"
 	return runOutside(w.t, w.dir, "sh", "-c", script, vigieBinary(w.t))
 }
 
@@ -116,21 +124,11 @@ func TestE2EOwnEncoder(t *testing.T) {
 
 	w.edit(w.recipe(), `"subtract":0`, `"subtract":127.5`, `"divide":1`, `"divide":127.5`)
 	w.gatherPhotos(40)
-	report := w.follow("vigie calibrate", "--out=")
+	// So few persons are enough for a comparison, but not for a calibration.
+	comparison, _, _ := strings.Cut(w.findLine("vigie calibrate"), " --out ")
+	report := w.runLine(comparison)
 	t.Log(report)
 	v.has(report, "WORSE", "Fairness is unmeasured", "MB of memory", "dlib and reid-0095/1, detector yunet")
-}
-
-// borrowCalibration gives the workshop's model the calibration of another with 512 outputs, which saves minutes.
-func (w *workshop) borrowCalibration() {
-	r, err := models.OpenRecipe(w.recipe())
-	must(w.t, err)
-	c, err := models.BuiltinCalibration(models.DlibModel + "+" + secondRecipe + "/1")
-	must(w.t, err)
-	d := c.Data()
-	d.Model, d.Parts[1].Model = r.CompositeModel(), r.ID
-	must(w.t, d.Seal())
-	must(w.t, durable.Write(w.calibration(), 0o644, d.Write))
 }
 
 // TestE2EChangeOfEncoder takes a synthetic model with 512 outputs from its file to a search at a post. At each step the home, the post
@@ -140,12 +138,8 @@ func TestE2EChangeOfEncoder(t *testing.T) {
 	t.Parallel()
 	w := newWorkshop(t, onnxtest.Model(512, "nchw"))
 	w.follow("vigie models add", "")
-	if !testkit.RunsSize(testkit.Large) {
-		w.borrowCalibration()
-	} else {
-		w.gatherPhotos(400)
-		t.Log(w.follow("vigie calibrate", ""))
-	}
+	w.gatherPhotos(400)
+	t.Log(w.follow("vigie calibrate", ""))
 	opt := facesOptions(t, 1)
 	opt.Set["faces.second.recipe"], opt.Set["faces.second.dir"] = recommendedRecipe, w.models
 	home := newPortraitList(t, startNodes(t, opt), 0, 2)
@@ -177,7 +171,7 @@ func TestE2EChangeOfEncoder(t *testing.T) {
 	office.ok("faces", "reencode", "--all", "--reason", "a new encoder")
 	home.awaitProgress(0, client.Reencoding{State: "done", Total: 2, Done: 2})
 	check("arcface", post, partner)
-	office.until([]string{"reid-0095/1 there", "Face detector: yunet"}, "status")
+	office.until([]string{"kidira lacks a face model or calibration of the centre", "Face detector: yunet"}, "status")
 	w.switchOver(post)
 	check("arcface", partner)
 }
