@@ -12,7 +12,8 @@ endif
 SYSROOT := $(CURDIR)/var/arm64/sysroot
 SYSROOT_LIBS := $(SYSROOT)/usr/lib/aarch64-linux-gnu
 CROSS_APT := g++-aarch64-linux-gnu qemu-user
-CROSS_ENV = VIGIE_CXX=$(SYSROOT)/g++ PKG_CONFIG_SYSROOT_DIR=$(SYSROOT) \
+# The compiler finds the libraries itself. If pkg-config named their folder, Go would refuse the linker script libc.so in it.
+CROSS_ENV = VIGIE_CXX=$(SYSROOT)/g++ PKG_CONFIG_SYSROOT_DIR=$(SYSROOT) PKG_CONFIG_SYSTEM_LIBRARY_PATH=$(SYSROOT_LIBS) \
   PKG_CONFIG_LIBDIR=$(SYSROOT_LIBS)/pkgconfig:$(SYSROOT)/usr/share/pkgconfig
 EMULATE_ARM64 = qemu-aarch64 -L $(SYSROOT)
 
