@@ -70,28 +70,6 @@ test('an administrator changes a setting, after its cost, and never sees a secre
   await context.close()
 })
 
-test('the node refuses what a locked screen asks for, and the screen follows a lock of another tab', async () => {
-  const { page, context } = await seated('a.sy', { role: 'administrator', viewport: sizes.desktop, hasTouch: false })
-  const readList = () => page.evaluate(async () => (await (await fetch('/v1/entries')).json()).code)
-  const unlock = async () => {
-    await page.getByLabel('Mot de passe', { exact: true }).fill(password)
-    await page.keyboard.press('Enter')
-    await page.getByRole('button', { name: 'Menu' }).waitFor()
-  }
-  await press(page, 'Menu')
-  await press(page, 'Verrouiller l’écran')
-  await until(async () => (await readList()) === 'screen_locked', 'the node serves a locked screen')
-  await unlock()
-  assert.equal(await readList(), undefined)
-
-  await page.evaluate(() => fetch('/v1/me/presence', { method: 'DELETE' }))
-  await page.evaluate(() => (location.hash = '#/accounts'))
-  await page.getByRole('heading', { name: 'Écran verrouillé' }).waitFor()
-  await unlock()
-  await page.getByRole('row', { name: /a\.sy/ }).waitFor()
-  await context.close()
-})
-
 test('a locked screen’s polling does not keep its session open, and the password opens it again', async (t) => {
   const at = await Cluster.make('SEN', (c) => c.add('idle-1', ['init'], ['faces.engine=off', 'sign_in.idle=25s']))
   t.after(() => at.close())

@@ -89,10 +89,11 @@ class Session {
     for (const kind of ['online', 'offline', 'visibilitychange']) addEventListener(kind, woken, true)
     setInterval(() => this.tick(), 1000)
     api.use({
-      // Polling must not keep the session of an abandoned screen alive.
-      onRequest: ({ request }) => {
+      // Polling must not keep the session of an abandoned screen alive. At a sign-in, the header asks for a session that the node locks.
+      onRequest: ({ request, schemaPath }) => {
         const isOpen = ['in', 'change', 'enrol'].includes(this.phase)
-        if (!isOpen || Date.now() - this.touched > 2 * steady) request.headers.set('X-Vigie-Background', '1')
+        const isSignIn = request.method === 'POST' && schemaPath.startsWith('/v1/sessions')
+        if (isSignIn || !isOpen || Date.now() - this.touched > 2 * steady) request.headers.set('X-Vigie-Background', '1')
       },
       // The node may have locked the session first: for another tab, or because it has not heard from this one.
       onResponse: async ({ request, response }) => {
