@@ -95,8 +95,6 @@ test('a list whose import was undone is not said to be there, and can be importe
   assert.ok(!(await listed()))
   await press(page, 'Choisir un autre fichier')
   await check()
-  await page.getByText(/retirées depuis\s: 1/).waitFor()
-  await press(page, 'Les reprendre dans l’import')
   await press(page, 'Écrire 1 fiche')
   await page.getByText('1 ligne écrite').waitFor()
   assert.ok(await listed())

@@ -53,6 +53,7 @@ for (const lang of ['en', 'pt']) {
     await open('nav.entries')
     await page.getByRole('link', { name: w['edit.new'] }).click()
     await label('column.surname').fill(name)
+    await label('column.category').selectOption('smuggler')
     await label('column.action').selectOption('locate')
     for (const key of ['column.offence', 'column.legal_basis', 'column.case_reference']) await label(key).fill('DKR-2026-0012')
     await press('continue')
@@ -71,7 +72,7 @@ for (const lang of ['fr', 'en', 'pt']) {
     await page.getByRole('tab', { name: w['trail.title'] }).click()
     await label('audit.kind').selectOption('login')
     await page.getByRole('row').nth(1).getByRole('button').click()
-    await page.getByRole('dialog').getByText(w['column.number'], { exact: true }).waitFor()
+    await page.getByRole('dialog').getByText(w['audit.kind'], { exact: true }).waitFor()
     await done('auditor')
   })
 }

@@ -38,7 +38,7 @@ test('nodes: who leads and how old each list is; face search stops and resumes e
   await openTab(page, 'Postes')
   await press(page, 'Inviter un poste')
   await page.getByLabel('Nom du poste').fill('kidira')
-  await page.getByLabel('Adresses des serveurs').fill('sn1.example:8445')
+  await page.getByLabel('Adresses auxquelles le poste joint le centre').fill('sn1.example:8445')
   await press(page, 'Créer l’invitation')
   assert.match(await page.locator('.secret').innerText(), /^vigie-run --start join --feed ([A-Z2-7]{4}-){6}[A-Z2-7]{4}@\S+$/)
   await pictures(page, 'post-invitation')

@@ -39,9 +39,10 @@ test('what is too old is named, and a partner’s upgrade is recorded', { skip: 
 
   const status = await page.evaluate(async () => (await fetch('/v1/cluster')).json())
   const serve = (url, json) => page.route(url, (route) => route.fulfill({ headers: { 'cache-control': 'no-store' }, json }))
-  const post = { name: 'kidira', state: 'joined', condition: 'trouble', problems: [{ code: 'older_version' }] }
+  const problem = { code: 'older_version', detail: 'kidira a une version trop ancienne', remedy: 'Mettez ce poste à jour.' }
+  const post = { name: 'kidira', state: 'joined', condition: 'trouble', problems: [problem] }
   await serve('**/v1/edge-posts?*', { items: [post] })
-  await visit(page, 'today')
+  await visit(page, 'nodes/post/kidira')
   await look('post', 'kidira a une version trop ancienne')
   await serve('**/v1/cluster', { ...status, home: { post: 'kidira', addresses: [], linked: false, removed: false, outdated: true } })
   await visit(page, 'nodes')
