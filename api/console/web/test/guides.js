@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict'
 import { readFile } from 'node:fs/promises'
 import { join } from 'node:path'
-import { after, test } from 'node:test'
+import { after, beforeEach, test } from 'node:test'
 import { post } from './border.js'
 import { accessible, fits, shot, visit } from './browser.js'
 import { en, fr, pt } from './catalogue.js'
@@ -12,7 +12,7 @@ import { describe } from './officeseat.js'
 import { act, editTab, findStatus, findTasks } from './person.js'
 import { laptop } from './sizes.js'
 import { openTab } from './stop.js'
-import { enter, seated, until, world } from './world.js'
+import { enter, seated, stayPresent, until, world } from './world.js'
 
 const { cluster } = world
 const staff = { keeper: 'k.faye', administrator: 'm.ndao', auditor: 'i.sow', deputy: 'a.ba', officer: 'a.diop' }
@@ -21,6 +21,7 @@ for (const [seat, login] of Object.entries(staff)) {
   seats[seat] = await seated(login, { role: seat === 'deputy' ? 'administrator' : seat, viewport: laptop, hasTouch: false })
   acceptCosts(seats[seat].page)
 }
+beforeEach(() => Promise.all(Object.values(seats).map(stayPresent)))
 const ownCard = await cluster.card()
 
 /** The page of whoever is at work. Texts are named by their keys, or else by themselves. */

@@ -115,6 +115,14 @@ export async function seated(login, { role, at = cluster, first, ...options } = 
   return t
 }
 
+/** Gives a fresh proof and touches a key, so that a tablet which many tests share neither locks nor asks for its password. */
+export async function stayPresent({ page }) {
+  const { origin } = new URL(page.url())
+  const answer = await page.request.post(`${origin}/v1/me/presence`, { data: { password }, headers: { Origin: origin } })
+  if (!answer.ok()) throw new Error(`no fresh proof: ${await answer.text()}`)
+  await page.evaluate(() => dispatchEvent(new KeyboardEvent('keydown', { key: 'Shift' })))
+}
+
 /** Ends an entry as lifted, which releases whoever is held on it. */
 export const liftEntry = (id) => cluster.vigie('entry', 'withdraw', id, '--kind', 'lifted', '--reason', 'Mandat levé')
 
