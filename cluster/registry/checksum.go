@@ -29,14 +29,14 @@ func newChecksum() *checksum {
 
 // add takes a stored record into the sum. It does nothing for a file without a checksum.
 func (c *checksum) add(b bucket, fileKey, sealed []byte) {
-	if c != nil && !b.derived {
+	if c != nil {
 		c.Sum += c.hashRecord(b, fileKey, sealed)
 	}
 }
 
 // remove undoes add.
 func (c *checksum) remove(b bucket, fileKey, sealed []byte) {
-	if c != nil && !b.derived {
+	if c != nil {
 		c.Sum -= c.hashRecord(b, fileKey, sealed)
 	}
 }
@@ -97,7 +97,7 @@ func (s *Store) Check(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	if stored := v.readChecksum(); stored != nil && v.computeChecksum(stored.Seed) == *stored {
+	if stored := v.readChecksum(); stored != nil && v.computeChecksum(stored.Seed) == *stored && !v.hasUnknownBucket() {
 		return v.Close()
 	}
 	// Damage that comes between the two readings must not get into the checksum, so verify reads last.

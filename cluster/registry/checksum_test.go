@@ -156,6 +156,21 @@ func TestCheckFindsDamage(t *testing.T) {
 			value[len(value)/2] ^= 1
 			f.plant("entries", id, value)
 		},
+		"a flipped bit in a login": func(f checkedFile) {
+			edit(f, f.path, func(tx *bolt.Tx) error {
+				logins := tx.Bucket([]byte("logins"))
+				key, stored := logins.Cursor().First()
+				value := bytes.Clone(stored)
+				value[len(value)/2] ^= 1
+				return logins.Put(key, value)
+			})
+		},
+		"a bucket of an unknown name": func(f checkedFile) {
+			edit(f, f.path, func(tx *bolt.Tx) error {
+				_, err := tx.CreateBucket([]byte("toucheD"))
+				return err
+			})
+		},
 		"exchanged records": func(f checkedFile) {
 			first, second := f.read("entries", id), f.read("entries", "SEN-00002")
 			f.plant("entries", id, second)

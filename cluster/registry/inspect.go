@@ -93,7 +93,9 @@ func (s *Store) Inspect(ctx context.Context, visit func(Record) error) (out Insp
 			return out, err
 		}
 	}
-	in.strangers()
+	if v.hasUnknownBucket() {
+		in.note(FlawBucket, "")
+	}
 	if in.logins != in.owned {
 		in.note(FlawLogin, bucketLogins.name)
 	}
@@ -159,13 +161,14 @@ func (in *inspector) bucket(ctx context.Context, b bucket) error {
 	return nil
 }
 
-// strangers counts buckets that no release makes.
-func (in *inspector) strangers() {
-	c := in.v.tx.Cursor()
+// hasUnknownBucket reports whether the file has a bucket that no release makes.
+func (v *View) hasUnknownBucket() bool {
+	c := v.tx.Cursor()
 	for name, _ := c.First(); name != nil; name, _ = c.Next() {
 		_, ok := bucketByName(string(name))
 		if !ok && !bytes.Equal(name, metaBucket) && !bytes.Equal(name, touchedBucket) {
-			in.note(FlawBucket, "")
+			return true
 		}
 	}
+	return false
 }

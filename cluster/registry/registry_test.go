@@ -196,8 +196,8 @@ func TestOpenRefusals(t *testing.T) {
 	}
 	other := filepath.Join(dir, "other.db")
 	edit(t, other, func(tx *bolt.Tx) error { _, err := tx.CreateBucket([]byte("raft")); return err })
-	if _, err := registry.Open(other, key); err == nil {
-		t.Error("opened another kind of database")
+	if _, err := registry.Open(other, key); !errors.Is(err, registry.ErrCorrupt) {
+		t.Errorf("a database without the bucket meta: %v", err)
 	}
 	text := filepath.Join(dir, "text")
 	must(t, os.WriteFile(text, bytes.Repeat([]byte("hello "), 5000), 0o600))

@@ -189,11 +189,17 @@ func (s *Store) Verify(ctx context.Context) error {
 }
 
 func (v *View) verify(ctx context.Context) error {
+	if v.hasUnknownBucket() {
+		return fmt.Errorf("registry: a bucket has a name that no release gives: %w", ErrCorrupt)
+	}
 	var sum Sum
 	var records, entries uint64
-	for r, err := range v.Records() {
+	for r, err := range v.scanBuckets(func(bucket) bool { return true }) {
 		if err = errors.Join(err, ctx.Err()); err != nil {
 			return err
+		}
+		if r.Bucket == bucketLogins.name {
+			continue // It has opened, and the state hash leaves it out.
 		}
 		sum.Add(r)
 		records++

@@ -260,7 +260,7 @@ func isFresh(tx *bolt.Tx) (bool, error) {
 	meta := tx.Bucket(metaBucket)
 	if meta == nil {
 		if k, _ := tx.Cursor().First(); k != nil {
-			return false, errors.New("registry: the file is another kind of database")
+			return false, fmt.Errorf("registry: no bucket meta: %w", ErrCorrupt)
 		}
 		return true, nil
 	}
