@@ -56,7 +56,7 @@ func (r *run) fsck(ctx context.Context, node int) error {
 	r.res.Checked++
 	if exit, ok := errors.AsType[*exec.ExitError](err); ok && exit.ExitCode() == 1 {
 		r.res.Damaged++
-		r.opt.Say(fmt.Sprintf("%s after a power cut:\n%s", r.machines[node].name, out))
+		r.opt.Say(fmt.Sprintf("%s after a power cut: %q", r.machines[node].name, out)) // A summary keeps only a message's first line.
 		return nil
 	}
 	if err != nil {
