@@ -138,7 +138,7 @@ func TestApplianceUpgrade(t *testing.T) {
 	version := strings.Fields(te.runVigie("office", "version"))[1]
 	te.shell("office").has(te.runVigie("office", "status"), "version "+version)
 	te.findWanted("office")
-	home.run("vigie-run doctor || true", "the service starts at boot", "the node answers", "reid-0095, which is installed")
+	home.run("vigie-run doctor || true", "the service starts at boot", "dakar-1: healthy", "reid-0095, which is installed")
 	te.runVigie("office", "backup now")
 	before := strings.TrimSpace(home.run("sync; ls /var/backups/vigie"))
 
