@@ -49,9 +49,13 @@ func (s Stop) LacksLead(e *watchlist.Entry, carriedBy ...watchlist.EvidenceKind)
 	if s.Has(IsFreed) {
 		return false
 	}
-	// Once an authority was told that its ground is gone, nobody here knows whether it still has him. Only that ground can come back.
+	// Once an authority was told that its ground is gone, nobody here knows whether it still has him. Only that ground can come back,
+	// or an entry that is older than his last search, which a cut-off post may have made without it.
 	isOutOfSight := s.Has(isHandedOver) && !s.Has(AwaitsSearch)
-	if isOutOfSight && !s.Has(func(a *watchlist.Adjudication) bool { return e.ID == DeriveRelistedID(a.EntryID()) }) {
+	stillReaches := func(a *watchlist.Adjudication) bool {
+		return e.ID == DeriveRelistedID(a.EntryID()) || e.CreatedAt < a.Stop.SearchedAt
+	}
+	if isOutOfSight && !s.Has(stillReaches) {
 		return false
 	}
 	isPrisoner := s.Has(func(a *watchlist.Adjudication) bool { return IsHeld(a) && KeepsTraveller(a) })

@@ -215,6 +215,20 @@ func TestRelistingDoesNotKeepThePrisonerWhoWasRuledOut(t *testing.T) {
 	}
 }
 
+func TestOnlyAnOlderEntryReachesSomebodyWhoWasHandedOver(t *testing.T) {
+	s, other := newArrest(t), newEntry()
+	other.ID = "SEN-other"
+	s.record.Stop.ID = "stop"
+	s.take(watchlist.FollowUp{Measure: watchlist.MeasureHandedOver, MeasureDetails: watchlist.MeasureDetails{Recipient: "court"}}, "")
+	s.end(watchlist.EndLifted)
+	s.readStop().Take(&watchlist.Finding{Search: &watchlist.ReleaseSearch{At: 100}}, 100)
+	for listedAt, want := range map[int64]bool{99: true, 101: false} {
+		if other.CreatedAt = listedAt; s.readStop().LacksLead(other) != want {
+			t.Errorf("listed at %d, searched at 100: a new lead is %t", listedAt, !want)
+		}
+	}
+}
+
 func TestCorrectedTraveller(t *testing.T) {
 	was := watchlist.Traveller{Names: []string{"Cheikh Gningue"}, Birth: "1980"}
 	for _, x := range []struct {
