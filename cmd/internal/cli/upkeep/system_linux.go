@@ -8,6 +8,7 @@ import (
 	"runtime"
 	"strconv"
 	"syscall"
+	"testing"
 
 	"golang.org/x/sys/unix"
 
@@ -53,6 +54,9 @@ func freeSpace(path string) (uint64, error) {
 
 // yieldToNode limits this process to one core at the lowest priority, so that a node on the same machine answers as usual.
 func yieldToNode() {
+	if testing.Testing() {
+		return // The nodes and all other tests share this process.
+	}
 	runtime.GOMAXPROCS(1)
 	// Linux keeps the priority per thread, and new threads inherit it. A refusal only makes the node slower.
 	threads, _ := os.ReadDir("/proc/self/task")
