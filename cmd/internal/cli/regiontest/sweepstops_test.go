@@ -152,7 +152,14 @@ func (r *region) describeClearance() string {
 
 func (s *site) makeCleared(w warrant) string {
 	record := s.makeRuledOut(w)
-	s.staff[supervisor].do("POST", "adjudications/"+record+"/clearance", s.describeClearance())
+	var taken answer
+	awaitDone(s.t, "the verdict has reached the home", func() bool {
+		taken = s.staff[supervisor].try("POST", "adjudications/"+record+"/clearance", s.describeClearance())
+		return taken.outcome != "no_leader"
+	})
+	if taken.outcome != succeeded {
+		s.t.Fatalf("no clearance at %s: %s", s.name, taken)
+	}
 	return record
 }
 
