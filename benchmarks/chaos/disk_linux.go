@@ -92,7 +92,3 @@ func (d *smallDisk) back() error {
 	}
 	return d.mount()
 }
-
-// stopProcess halts a process, continueProcess lets it go on.
-func stopProcess(pid int) error     { return unix.Kill(pid, unix.SIGSTOP) }
-func continueProcess(pid int) error { return unix.Kill(pid, unix.SIGCONT) }

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"os/exec"
+	"syscall"
 	"time"
 
 	"vigie/benchmarks"
@@ -78,9 +79,9 @@ func pause(ctx context.Context, r *run, node int) error {
 	r.traffic.down(node)
 	defer r.traffic.up(node)
 	pid := r.machines[node].getPID()
-	if err := stopProcess(pid); err != nil {
+	if err := syscall.Kill(pid, syscall.SIGSTOP); err != nil {
 		return fmt.Errorf("halting a node: %w", err)
 	}
 	err := eval.Sleep(ctx, 500*time.Millisecond+time.Duration(r.rnd.IntN(1500))*time.Millisecond)
-	return errors.Join(err, continueProcess(pid))
+	return errors.Join(err, syscall.Kill(pid, syscall.SIGCONT))
 }

@@ -257,18 +257,14 @@ func openFile(path string, sealer Sealer, opt *bolt.Options) (g *generation, err
 
 // isFresh tells a file without buckets from a registry, and refuses others.
 func isFresh(tx *bolt.Tx) (bool, error) {
-	meta := tx.Bucket(metaBucket)
-	if meta == nil {
-		if k, _ := tx.Cursor().First(); k != nil {
-			return false, fmt.Errorf("registry: no bucket meta: %w", ErrCorrupt)
-		}
+	if first, _ := tx.Cursor().First(); first == nil {
 		return true, nil
 	}
-	v := meta.Get(metaFormat)
-	if len(v) != 2 {
+	meta := tx.Bucket(metaBucket)
+	if meta == nil || len(meta.Get(metaFormat)) != 2 {
 		return false, fmt.Errorf("registry: no format number: %w", ErrCorrupt)
 	}
-	if f := binary.BigEndian.Uint16(v); f > Format {
+	if f := binary.BigEndian.Uint16(meta.Get(metaFormat)); f > Format {
 		return false, fmt.Errorf("registry: format %d, this release reads up to %d: %w", f, Format, ErrFormat)
 	}
 	return false, nil
