@@ -5,6 +5,7 @@ import (
 	"errors"
 	"log/slog"
 	"slices"
+	"sync/atomic"
 	"testing"
 	"testing/synctest"
 	"time"
@@ -14,12 +15,12 @@ import (
 
 // fullLog is an audit log on a disk that may be full.
 type fullLog struct {
-	full   bool
+	full   atomic.Bool
 	events []watchlist.AuditEvent
 }
 
 func (f *fullLog) Append(_ context.Context, ev watchlist.AuditEvent) (uint64, error) {
-	if f.full {
+	if f.full.Load() {
 		return 0, watchlist.ErrDiskFull
 	}
 	f.events = append(f.events, ev)
@@ -30,7 +31,8 @@ func (f *fullLog) Append(_ context.Context, ev watchlist.AuditEvent) (uint64, er
 // log, and writes down later what was searched, but nothing else is done unrecorded.
 func TestL2SearchesAreRecordedLater(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		to := &fullLog{full: true}
+		to := &fullLog{}
+		to.full.Store(true)
 		u := NewBuffer(to, func() bool { return true }, "node", time.Now, slog.New(slog.DiscardHandler), NewUnrecordedGauge())
 		ctx, cancel := context.WithCancel(t.Context())
 		done := make(chan struct{})
@@ -44,13 +46,13 @@ func TestL2SearchesAreRecordedLater(t *testing.T) {
 		}
 		synctest.Wait()
 		refused("before the choice is recorded", search)
-		to.full = false
+		to.full.Store(false)
 		time.Sleep(2 * flushInterval)
 		synctest.Wait()
 		if len(to.events) != 1 || to.events[0].Operation != "unrecorded" {
 			t.Fatalf("the choice: %+v", to.events)
 		}
-		to.full = true
+		to.full.Store(true)
 		at := "searched_at=" + time.Now().UTC().Format(time.RFC3339)
 		if _, err := u.Append(ctx, search); err != nil {
 			t.Error(err)
@@ -58,16 +60,16 @@ func TestL2SearchesAreRecordedLater(t *testing.T) {
 		refused("a read", watchlist.AuditEvent{Kind: watchlist.AuditRead, Operation: "getEntry", Outcome: "ok"})
 		refused("a search for administrators", watchlist.AuditEvent{Kind: watchlist.AuditSearch, Operation: "searchEntries", Outcome: "ok"})
 		time.Sleep(time.Minute)
-		to.full = false
+		to.full.Store(false)
 		time.Sleep(2 * flushInterval)
 		synctest.Wait()
 		if len(to.events) != 2 || to.events[1].Principal != "awa" || !slices.Equal(to.events[1].Changes, []string{at}) {
 			t.Errorf("recorded later: %+v", to.events)
 		}
-		to.full = true
+		to.full.Store(true)
 		u.events = slices.Repeat([]watchlist.AuditEvent{search}, maxUnrecorded)
 		refused("one too many", search)
-		to.full = false
+		to.full.Store(false)
 		cancel()
 		<-done
 		if len(to.events) != 2+maxUnrecorded {
