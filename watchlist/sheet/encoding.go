@@ -94,8 +94,7 @@ var (
 	// misspelt matches a word that no Western language writes, and doubtful one in which punctuation may stand for a letter.
 	misspelt = lazyregexp.New(`[` + letters + `][^` + letters + punctuation + `]|[^•£` + letters + punctuation + `][` + letters + `]|` +
 		`[a-z][À-ÞŒ]|[a-z][‘“”][a-z]|Õ[^Ee]|œ([^iu]|$)|[çÇ]([^aouãõâûAOUÃÕÂÛ]|$)`)
-	// A Macintosh's í reads as ’, so Lu’s and Mar’a are doubtful. A longer word that ends in ’s is English.
-	doubtful = lazyregexp.New(`[A-Za-z][^A-Za-z°º€²´’]|[A-Za-z]{2}’([^s]|s.|$)|^[A-Za-z]{2,3}’s`)
+	doubtful = lazyregexp.New(`[A-Za-z]{2}[^A-Za-z°º€²´]|[A-Za-z][^A-Za-z°º€²´’]`)
 )
 
 // findGarbledWord returns the first bad word of a text that was read in a wrong code page, or "". A few bad words among many
