@@ -421,10 +421,11 @@ type Status struct {
 	} `json:"members"`
 }
 
-// awaitsOthers reports whether an upgraded node counts as cut off only because another member is too old.
+// awaitsOthers reports whether an upgraded node counts as cut off only because another member is too old. It asks no other node: one that
+// was recovered refuses the key, and twenty refusals would shut the test's address out.
 func (c *Cluster) awaitsOthers(ctx context.Context, n *node) bool {
 	var s Status
-	if c.get(ctx, n, "/v1/cluster", poll, &s) != nil || s.Reader >= command.OldestLevel {
+	if n.binary == "" || c.get(ctx, n, "/v1/cluster", poll, &s) != nil || s.Reader >= command.OldestLevel {
 		return false
 	}
 	for _, m := range s.Members {

@@ -105,7 +105,7 @@ func (c *cli) ok(args ...string) string {
 		again := strings.Contains(errs, "(no_leader") || strings.Contains(errs, "(member_away") || strings.Contains(errs, "(leader_stays") ||
 			args[0] == "cluster" && strings.Contains(errs, "(outcome_unknown")
 		if !again || time.Now().After(late) {
-			c.t.Fatalf("vigie %s: exit %d\n%s%s", strings.Join(args, " "), code, out, errs)
+			c.t.Fatalf("vigie %s: exit %d and %q\n%s", strings.Join(args, " "), code, errs, out)
 		}
 	}
 }
@@ -115,7 +115,8 @@ func (c *cli) fails(code int, want string, args ...string) {
 	c.t.Helper()
 	got, out, errs := c.runProving(args...)
 	if got != code || !strings.Contains(out+errs, want) {
-		c.t.Errorf("vigie %s: exit %d, want %d and %q\n%s%s", strings.Join(args, " "), got, code, want, out, errs)
+		// The error stands in the first line, since the summary of a failed run repeats no other.
+		c.t.Errorf("vigie %s: exit %d and %q, want %d and %q\n%s", strings.Join(args, " "), got, errs, code, want, out)
 	}
 }
 
