@@ -204,6 +204,23 @@ func TestE2EPrisonerIsComparedAtEdgePost(t *testing.T) {
 		s.decide(&modelCase{id: s.awaitLead("supervisor", id, on)}, "not_same_person")
 	}
 	s.expectOrder(id, "act")
+
+	w.beginStopStory("handed over at a post that lacks a warrant").playHandoverOnOldList()
+}
+
+// playHandoverOnOldList has a cut-off post make its last search of a man without a warrant that its home has for him.
+func (s *stopStory) playHandoverOnOldList() {
+	s.setLink(false)
+	atHome := s.listOther()
+	var byPhone client.ProvisionalEntry
+	s.expect(s.send("supervisor", "POST", "/v1/provisional", s.describeEntry(s.wanted)), &byPhone)
+	s.wanted.id = byPhone.Entry.Id
+	id := s.holdMan("arrested", "handed_over")
+	s.edge.postV.ok("provisional", "discard", s.wanted.id, "--reason", "the call was mistaken")
+	s.expectOrder(id, "release")
+	s.setLink(true)
+	s.awaitLead("supervisor", id, atHome)
+	s.expectOrder(id, "decide")
 }
 
 func TestE2EPrisonerIsComparedWithANewPhoto(t *testing.T) {
