@@ -10,6 +10,7 @@ import (
 	"log/slog"
 	"net"
 	"net/http"
+	"os"
 	"strings"
 	"sync"
 	"sync/atomic"
@@ -296,13 +297,6 @@ func TestDialChecksNode(t *testing.T) {
 func TestRemovedMember(t *testing.T) {
 	w := newWorld(t)
 	a, b := w.node("a"), w.node("b")
-	go func() {
-		for {
-			if _, err := b.Raft().Accept(); err != nil {
-				return
-			}
-		}
-	}()
 	if _, _, err := get(t, a.Client(), "https://b/who"); err != nil {
 		t.Fatal(err)
 	}
@@ -311,13 +305,17 @@ func TestRemovedMember(t *testing.T) {
 		t.Fatal(err)
 	}
 	defer stream.Close()
+	// The dialler is done with the handshake first. A sweep sees the stream only once b has taken it.
+	if _, err := b.Raft().Accept(); err != nil {
+		t.Fatal(err)
+	}
 	w.dir.remove("a")
 	if code, _, err := get(t, a.Client(), "https://b/who"); err != nil || code != http.StatusForbidden {
 		t.Errorf("old connection: got %d %v, want 403", code, err)
 	}
 	b.Sweep()
 	stream.SetReadDeadline(time.Now().Add(time.Minute))
-	if _, err := stream.Read(make([]byte, 1)); err == nil || errors.Is(err, context.DeadlineExceeded) {
+	if _, err := stream.Read(make([]byte, 1)); err == nil || errors.Is(err, os.ErrDeadlineExceeded) {
 		t.Errorf("raft stream after Sweep: %v, want closed", err)
 	}
 	if _, _, err := get(t, a.Client(), "https://b/who"); err == nil {
