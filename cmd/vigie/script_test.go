@@ -2,9 +2,12 @@ package main
 
 import (
 	"os"
+	"slices"
 	"testing"
 
 	"github.com/rogpeppe/go-internal/testscript"
+
+	"vigie/node/search"
 )
 
 // update rewrites the expected outputs in testdata/script:
@@ -12,6 +15,9 @@ import (
 var update = os.Getenv("VIGIE_UPDATE_SCRIPTS") != ""
 
 func TestMain(m *testing.M) {
+	if slices.Contains(os.Args, search.WorkerCommand) { // A script's command starts this program as its face worker.
+		main()
+	}
 	testscript.Main(m, map[string]func(){"vigie": main})
 }
 

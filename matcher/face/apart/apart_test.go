@@ -45,6 +45,9 @@ func worker() error {
 	if bytes.Equal(setup, []byte("broken")) {
 		return parent.Answer(Ready{Failed: "no models", Hint: "fetch them"})
 	}
+	if bytes.Equal(setup, []byte("dying")) {
+		return errors.New("it ends without an answer")
+	}
 	if err := Confine(2); err != nil {
 		return err
 	}
@@ -266,5 +269,12 @@ func TestStartThatFails(t *testing.T) {
 	var why *StartError
 	if !errors.As(err, &why) || why.Reason != "no models" || why.Hint != "fetch them" {
 		t.Errorf("%v", err)
+	}
+}
+
+func TestWorkerThatEndsWhileStartingIsNotWaitedFor(t *testing.T) {
+	_, err := Open(options(&bytes.Buffer{}, "dying"))
+	if errors.Is(err, os.ErrDeadlineExceeded) || !strings.Contains(fmt.Sprint(err), "ended before it was ready (exit status 3)") {
+		t.Errorf("got %v, want the worker's end and its status", err)
 	}
 }

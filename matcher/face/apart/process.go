@@ -27,11 +27,12 @@ type process struct {
 func (e *Engine) start() (_ *process, err error) {
 	p := &process{cmd: e.opt.Command(), idle: make(chan line, e.opt.Workers), gone: make(chan struct{})}
 	var theirs []*os.File
-	defer func() {
+	closeTheirs := func() {
 		for _, f := range theirs {
 			_ = f.Close()
 		}
-	}()
+	}
+	defer closeTheirs()
 	var lines []line
 	for range e.opt.Workers {
 		in, requests, err := os.Pipe()
@@ -48,6 +49,7 @@ func (e *Engine) start() (_ *process, err error) {
 	if err := p.cmd.Start(); err != nil {
 		return nil, fmt.Errorf("starting the face worker: %w", err)
 	}
+	closeTheirs() // While these ends are open here, no read notices that the process has ended.
 	go func() {
 		p.err = p.cmd.Wait()
 		close(p.gone)
@@ -67,7 +69,8 @@ func (e *Engine) start() (_ *process, err error) {
 		err = fmt.Errorf("the face worker did not get ready within %s: free the processor, lower faces.workers or use a smaller encoder: %w",
 			e.opt.Start, err)
 	case err != nil:
-		err = fmt.Errorf("the face worker did not get ready: %w", err)
+		p.end()
+		err = fmt.Errorf("the face worker ended before it was ready (%s): %w", p.why(), err)
 	}
 	for _, l := range lines {
 		p.idle <- l
