@@ -11,6 +11,7 @@ import (
 
 	"vigie/api/apitest"
 	"vigie/api/internal/request"
+	"vigie/internal/testkit"
 	"vigie/watchlist"
 )
 
@@ -22,6 +23,7 @@ func leaks(t *testing.T, what, text string) {
 // TestNothingSentIsRepeated sends planted values through every gate and looks
 // for them everywhere.
 func TestNothingSentIsRepeated(t *testing.T) {
+	testkit.MarkSize(t, testkit.Medium)
 	t.Parallel()
 	r := newRig(t)
 	r.tap.match = func(context.Context, watchlist.Probe) (*watchlist.Lead, error) {

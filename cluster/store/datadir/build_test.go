@@ -1,31 +1,32 @@
-package datadir_test
+package datadir
 
 import (
 	"errors"
 	"os"
 	"path/filepath"
 	"testing"
+	"time"
 
-	"vigie/cluster"
-	"vigie/cluster/store/datadir"
 	"vigie/cluster/store/seal"
-	"vigie/node/upkeep/offline"
 	"vigie/watchlist"
 )
 
 // TestInterruptedBuild: what a power cut leaves of a node that was being moved into place is
 // no hindrance to making it again; a node that is whole is.
 func TestInterruptedBuild(t *testing.T) {
-	dir := datadir.Layout(t.TempDir())
+	dir := Layout(t.TempDir())
+	nodeKey, clusterKey := filepath.Join(string(dir), "keys", "node.key"), filepath.Join(string(dir), "keys", "cluster.key")
 	again := func() error {
-		_, err := offline.Init(t.Context(), offline.InitConfig{DataDir: string(dir), Origin: watchlist.Origin{Country: "SEN", Authority: "DPAF"}})
-		return err
+		id, err := NewIdentity("node", watchlist.Origin{Country: "SEN", Authority: "DPAF"}, time.Now())
+		if err != nil {
+			return err
+		}
+		return Build(dir, nodeKey, clusterKey, id, func(tmp Layout) error { return os.Mkdir(tmp.Raft(), 0o700) })
 	}
 	if err := again(); err != nil {
 		t.Fatal(err)
 	}
-	nodeKey, clusterKey := cluster.KeyFiles(string(dir), "", "")
-	id, err := datadir.LoadIdentity(dir, nodeKey, clusterKey)
+	id, err := LoadIdentity(dir, nodeKey, clusterKey)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -37,25 +38,25 @@ func TestInterruptedBuild(t *testing.T) {
 	if err := id.AuditBeforeKey.Save(before); err != nil {
 		t.Fatal(err)
 	}
-	note, err := id.MovingNote(nodeKey, clusterKey)
+	note, err := movingNote(id.keyFiles(nodeKey, clusterKey))
 	if err != nil {
 		t.Fatal(err)
 	}
-	cut := filepath.Join(string(dir), datadir.BuildPrefix+"1")
+	cut := filepath.Join(string(dir), buildPrefix+"1")
 	if err := os.Mkdir(cut, 0o700); err != nil {
 		t.Fatal(err)
 	}
-	if err := os.WriteFile(filepath.Join(cut, datadir.MovingFile), note, 0o600); err != nil {
+	if err := os.WriteFile(filepath.Join(cut, movingFile), note, 0o600); err != nil {
 		t.Fatal(err)
 	}
-	if err := again(); !errors.Is(err, datadir.ErrNotEmpty) {
+	if err := again(); !errors.Is(err, ErrNotEmpty) {
 		t.Fatalf("cut short behind the last step: %v, want ErrNotEmpty", err)
 	}
 	if err := os.Mkdir(cut, 0o700); err != nil {
 		t.Fatal(err)
 	}
-	err = os.WriteFile(filepath.Join(cut, datadir.MovingFile), note, 0o600)
-	if err := errors.Join(err, os.Rename(dir.Identity(), datadir.Layout(cut).Identity())); err != nil {
+	err = os.WriteFile(filepath.Join(cut, movingFile), note, 0o600)
+	if err := errors.Join(err, os.Rename(dir.Identity(), Layout(cut).Identity())); err != nil {
 		t.Fatal(err)
 	}
 	if err := again(); err != nil {
@@ -72,14 +73,14 @@ func TestInterruptedBuild(t *testing.T) {
 // TestVacant: a disk of its own, and what an attempt before has left, are as good as an empty folder.
 func TestVacant(t *testing.T) {
 	dir := filepath.Join(t.TempDir(), "data")
-	if err := datadir.Vacant(dir); err != nil {
+	if err := Vacant(dir); err != nil {
 		t.Error(err)
 	}
-	for _, name := range []string{"lock", "lost+found", datadir.BuildPrefix + "1", "raft"} {
+	for _, name := range []string{"lock", "lost+found", buildPrefix + "1", "raft"} {
 		if err := os.MkdirAll(filepath.Join(dir, name), 0o700); err != nil {
 			t.Fatal(err)
 		}
-		if err := datadir.Vacant(dir); errors.Is(err, datadir.ErrNotEmpty) != (name == "raft") || err != nil && name != "raft" {
+		if err := Vacant(dir); errors.Is(err, ErrNotEmpty) != (name == "raft") || err != nil && name != "raft" {
 			t.Errorf("with %s: %v", name, err)
 		}
 	}

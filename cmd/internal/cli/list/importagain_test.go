@@ -63,6 +63,7 @@ var confusable = []string{
 }
 
 func TestARowWithAnotherPersonsCodeIsRejected(t *testing.T) {
+	testkit.MarkSize(t, testkit.Medium)
 	t.Parallel()
 	o := newListOffice(t)
 	o.OK(o.makeEdition("mbour", confusable...)...)
