@@ -180,6 +180,32 @@ func TestE2EPrisonerIsComparedWithNewWarrants(t *testing.T) {
 	newLifeWorld(t).playCustodyStories()
 }
 
+// A man who was handed over is searched for the last time while a partner's older warrant for him is still on its way.
+func TestE2EPrisonerIsComparedWithAWarrantThatArrivesLate(t *testing.T) {
+	t.Parallel()
+	s := newLifeWorld(t).beginStopStory("listed before the last search, and received after it")
+	s.enrol(s.wanted)
+	id := s.holdMan("arrested", "handed_over")
+
+	must(t, s.home.Stop(0))
+	s.owner = s.partner
+	var late client.EntryWritten
+	s.expect(call(t, s.partner, 0, "POST", "/v1/entries", mustJSON(t, s.describeEntry(s.wanted))), &late)
+	partnerSettled(t, newCLI(t, s.partner), "SEN", 1)
+	must(t, s.partner.Stop(0))
+	must(t, s.home.Restart(t.Context(), 0))
+	s.owner = s.home
+	s.end(s.wanted, "lifted")
+	s.expectOrder(id, "release")
+
+	must(t, s.partner.Restart(t.Context(), 0))
+	s.awaitLead("supervisor", id, &modelAlert{id: late.Id})
+	// The post no longer has him, so its part is to decide the lead with those who took him over.
+	if a := s.expectOrder(id, "none"); !strings.Contains(a.Stop.Instruction.Notice.En, "decide it with the authority") {
+		s.fail("the notice is %q", a.Stop.Instruction.Notice.En)
+	}
+}
+
 func TestE2EPrisonerIsComparedAtEdgePost(t *testing.T) {
 	t.Parallel()
 	w := newLifeWorld(t)
@@ -204,23 +230,6 @@ func TestE2EPrisonerIsComparedAtEdgePost(t *testing.T) {
 		s.decide(&modelCase{id: s.awaitLead("supervisor", id, on)}, "not_same_person")
 	}
 	s.expectOrder(id, "act")
-
-	w.beginStopStory("handed over at a post that lacks a warrant").playHandoverOnOldList()
-}
-
-// playHandoverOnOldList has a cut-off post make its last search of a man without a warrant that its home has for him.
-func (s *stopStory) playHandoverOnOldList() {
-	s.setLink(false)
-	atHome := s.listOther()
-	var byPhone client.ProvisionalEntry
-	s.expect(s.send("supervisor", "POST", "/v1/provisional", s.describeEntry(s.wanted)), &byPhone)
-	s.wanted.id = byPhone.Entry.Id
-	id := s.holdMan("arrested", "handed_over")
-	s.edge.postV.ok("provisional", "discard", s.wanted.id, "--reason", "the call was mistaken")
-	s.expectOrder(id, "release")
-	s.setLink(true)
-	s.awaitLead("supervisor", id, atHome)
-	s.expectOrder(id, "decide")
 }
 
 func TestE2EPrisonerIsComparedWithANewPhoto(t *testing.T) {
