@@ -43,7 +43,7 @@ env: ## what `eval "$(make env)"` sets, so that the go command in your shell sha
 	@for name in PATH CXX VIGIE_CXX CGO_CXXFLAGS GOFLAGS; do printf 'export %s=%q\n' $$name "$${!name}"; done
 
 build: deps console bin/vigie-decode ## bin/vigie, and bin/vigie-decode, which reads PDF and TIFF for it
-	@[ -f bin/vigie ] || echo '== Compiling Go and the face engine: 2 to 4 minutes on two cores the first time, then seconds'
+	@[ -f bin/vigie ] || echo '== Compiling Go and the face engine: 2 to 7 minutes on two cores the first time, then seconds'
 	$(GO) build -ldflags '-w $(LDFLAGS)' -o bin/vigie ./cmd/vigie
 
 # release: bin/vigie without its table of symbols. The decoder is compiled anew, since the compiler may be another.
