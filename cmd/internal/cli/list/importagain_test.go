@@ -12,6 +12,7 @@ import (
 
 	"vigie/api/client"
 	"vigie/cmd/internal/cli"
+	"vigie/internal/testkit"
 	"vigie/watchlist/roster"
 )
 
