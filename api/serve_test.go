@@ -163,8 +163,8 @@ func TestShutdownIsBounded(t *testing.T) {
 	<-started
 	ctx, cancel := context.WithTimeout(context.Background(), 10*time.Millisecond)
 	defer cancel()
-	if err := r.s.Shutdown(ctx); !errors.Is(err, context.DeadlineExceeded) {
-		t.Errorf("shutdown: %v", err)
+	if err := r.s.Shutdown(ctx); err != nil || !strings.Contains(r.log.String(), "node.stop_grace") {
+		t.Errorf("a slow request must be logged, and fail no stop: %v", err)
 	}
 	if err := <-gone; err == nil {
 		t.Error("the connection wasn't broken")

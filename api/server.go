@@ -157,12 +157,12 @@ func (s *Server) Serve(ctx context.Context, ln net.Listener) error {
 	return err
 }
 
-// Shutdown turns new connections away (readiness goes first), lets requests in flight finish until ctx ends, and then breaks what is
-// left.
+// Shutdown turns new connections away (readiness goes first), lets requests in flight finish until ctx ends, and breaks off the rest.
 func (s *Server) Shutdown(ctx context.Context) error {
 	s.pipeline.Stopping.Store(true)
 	if err := s.http.Shutdown(ctx); err != nil {
-		return errors.Join(fmt.Errorf("stop the API with requests in flight: %w", err), s.http.Close())
+		s.node.Log.Warn("requests that outlast node.stop_grace are broken off", "error", err)
+		return s.http.Close()
 	}
 	return nil
 }
