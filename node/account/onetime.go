@@ -7,10 +7,10 @@ import (
 	"strings"
 )
 
-// passwordAlphabet leaves out letters and digits that are easily confused.
-const passwordAlphabet = "abcdefghjkmnpqrstuvwxyz23456789"
+// passwordAlphabet leaves out what is easily confused, and vowels: a password that spelt its login by chance would be refused.
+const passwordAlphabet = "bcdfghjkmnpqrstvwxz23456789"
 
-// DrawPassword returns a random password of 20 letters and digits in four groups. It has 98 bits and is easy to
+// DrawPassword returns a random password of 20 letters and digits in four groups. It has 95 bits and is easy to
 // read aloud.
 func DrawPassword() (string, error) {
 	groups := make([]string, 4)
@@ -28,7 +28,7 @@ func DrawPassword() (string, error) {
 	return strings.Join(groups, "-"), nil
 }
 
-// drawnParams are the costs for a password of DrawPassword. Nobody can guess 98 random bits, so a slow hash would only make a staff
+// drawnParams are the costs for a password of DrawPassword. Nobody can guess 95 random bits, so a slow hash would only make a staff
 // sheet take minutes.
 var drawnParams = Params{Memory: 96, Time: 1, Threads: 1}
 

@@ -6,7 +6,7 @@ import (
 )
 
 func TestOneTimePassword(t *testing.T) {
-	form := regexp.MustCompile(`^([a-hjkmnp-z2-9]{5}-){3}[a-hjkmnp-z2-9]{5}$`)
+	form := regexp.MustCompile(`^([bcdfghjkmnpqrstvwxz2-9]{5}-){3}[bcdfghjkmnpqrstvwxz2-9]{5}$`)
 	seen := map[string]bool{}
 	for range 100 {
 		pw, err := OneTimePassword()

@@ -1,7 +1,7 @@
-// Without letters and digits that are read or said alike.
-const letters = 'abcdefghkmnpqrstuvwxyz23456789'
+// Without what is read or said alike, and without vowels: a password that spelt its login by chance would be refused.
+const letters = 'bcdfghkmnpqrstvwxz23456789'
 
-/** Draws a one-time password that can be read aloud: four groups of four, 78 bits. */
+/** Draws a one-time password that can be read aloud: four groups of four, 75 bits. */
 export function drawPassword(): string {
   const limit = 256 - (256 % letters.length)
   let text = ''
