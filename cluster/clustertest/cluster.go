@@ -421,8 +421,8 @@ type Status struct {
 	} `json:"members"`
 }
 
-// awaitsOthers reports whether an upgraded node counts as cut off only because another member is too old. It asks no other node: one that
-// was recovered refuses the key, and twenty refusals would shut the test's address out.
+// awaitsOthers reports whether an upgraded node counts as cut off only because another member is too old. A node that was not upgraded
+// is not asked: after a recovery it refuses the key, and twenty refusals would shut the test's address out.
 func (c *Cluster) awaitsOthers(ctx context.Context, n *node) bool {
 	var s Status
 	if n.binary == "" || c.get(ctx, n, "/v1/cluster", poll, &s) != nil || s.Reader >= command.OldestLevel {
