@@ -183,6 +183,15 @@ func TestE2EPrisonerIsComparedWithNewWarrants(t *testing.T) {
 // A man who was handed over is searched for the last time while a partner's older warrant for him is still on its way.
 func TestE2EPrisonerIsComparedWithAWarrantThatArrivesLate(t *testing.T) {
 	t.Parallel()
+	for name, isChanged := range map[string]bool{"as it was listed": false, "changed after the search": true} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			playLateWarrant(t, isChanged)
+		})
+	}
+}
+
+func playLateWarrant(t *testing.T, isChanged bool) {
 	s := newLifeWorld(t).beginStopStory("listed before the last search, and received after it")
 	s.enrol(s.wanted)
 	id := s.holdMan("arrested", "handed_over")
@@ -198,7 +207,14 @@ func TestE2EPrisonerIsComparedWithAWarrantThatArrivesLate(t *testing.T) {
 	s.end(s.wanted, "lifted")
 	s.expectOrder(id, "release")
 
+	must(t, s.home.Stop(0))
 	must(t, s.partner.Restart(t.Context(), 0))
+	if isChanged {
+		s.expect(call(t, s.partner, 0, "PATCH", "/v1/entries/"+late.Id, []byte(`{"contact":"another contact"}`),
+			"If-Match", `"1"`, "Content-Type", "application/merge-patch+json"), nil)
+		partnerSettled(t, newCLI(t, s.partner), "SEN", 1)
+	}
+	must(t, s.home.Restart(t.Context(), 0))
 	s.awaitLead("supervisor", id, &modelAlert{id: late.Id})
 	// The post no longer has him, so its part is to decide the lead with those who took him over.
 	if a := s.expectOrder(id, "none"); !strings.Contains(a.Stop.Instruction.Notice.En, "decide it with the authority") {

@@ -52,8 +52,13 @@ func (s Stop) LacksLead(e *watchlist.Entry, carriedBy ...watchlist.EvidenceKind)
 	// Once an authority was told that its ground is gone, nobody here knows whether it still has him. Only that ground can come back,
 	// or an entry that is older than his last search, which a cut-off post may have made without it.
 	isOutOfSight := s.Has(isHandedOver) && !s.Has(AwaitsSearch)
+	listedAt := e.CreatedAt
+	if e.Revision > 1 && e.CreatedAt == e.UpdatedAt {
+		// A copy from a feed bears only the date of its last change, so it may be as old as its warrant.
+		listedAt = min(listedAt, e.Issued)
+	}
 	stillReaches := func(a *watchlist.Adjudication) bool {
-		return e.ID == DeriveRelistedID(a.EntryID()) || e.CreatedAt < a.Stop.SearchedAt
+		return e.ID == DeriveRelistedID(a.EntryID()) || listedAt < a.Stop.SearchedAt
 	}
 	if isOutOfSight && !s.Has(stillReaches) {
 		return false

@@ -222,9 +222,21 @@ func TestOnlyAnOlderEntryReachesSomebodyWhoWasHandedOver(t *testing.T) {
 	s.take(watchlist.FollowUp{Measure: watchlist.MeasureHandedOver, MeasureDetails: watchlist.MeasureDetails{Recipient: "court"}}, "")
 	s.end(watchlist.EndLifted)
 	s.readStop().Take(&watchlist.Finding{Search: &watchlist.ReleaseSearch{At: 100}}, 100)
-	for listedAt, want := range map[int64]bool{99: true, 101: false} {
-		if other.CreatedAt = listedAt; s.readStop().LacksLead(other) != want {
-			t.Errorf("listed at %d, searched at 100: a new lead is %t", listedAt, !want)
+	for _, x := range []struct {
+		name                     string
+		revision                 uint64
+		issued, created, updated int64
+		want                     bool
+	}{
+		{"listed before the search", 1, 50, 99, 99, true},
+		{"listed after it", 1, 50, 101, 101, false},
+		{"listed after it, and changed", 2, 50, 101, 102, false},
+		{"a changed copy of an older warrant", 2, 50, 102, 102, true},
+		{"a changed copy of a newer warrant", 2, 101, 102, 102, false},
+	} {
+		other.Revision, other.Issued, other.CreatedAt, other.UpdatedAt = x.revision, x.issued, x.created, x.updated
+		if s.readStop().LacksLead(other) != x.want {
+			t.Errorf("%s: a new lead is %t", x.name, !x.want)
 		}
 	}
 }
