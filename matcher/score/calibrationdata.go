@@ -210,12 +210,9 @@ func (d CalibrationData) digest() (string, error) {
 
 // Write writes the calibration file; equal data give equal bytes.
 func (d CalibrationData) Write(w io.Writer) error {
-	b, err := json.MarshalIndent(d, "", " ")
-	if err != nil {
-		return fmt.Errorf("write evidence calibration: %w", err)
-	}
-	_, err = w.Write(append(b, '\n'))
-	return wrap.Error(err, "write evidence calibration")
+	encoder := json.NewEncoder(w)
+	encoder.SetIndent("", " ")
+	return wrap.Error(encoder.Encode(d), "write evidence calibration")
 }
 
 func (d *CalibrationData) check() error {
