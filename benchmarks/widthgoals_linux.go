@@ -20,7 +20,7 @@ type Goal struct {
 	IsOfGrowth bool
 	// Measure does the work, with all that it needs first.
 	Measure func(*Country, context.Context) (Cost, error) `json:"-"`
-	// unit is that of the figure: see readFigure.
+	// unit is that of the figure: see ReadFigure.
 	unit string
 }
 

@@ -48,8 +48,8 @@ type Report struct {
 	Short, Long, Release Results
 }
 
-// readFigure returns the figure that a goal is about, and the same in words.
-func (g Goal) readFigure(from Results) (float64, string) {
+// ReadFigure returns the figure that a goal is about, and the same in words.
+func (g Goal) ReadFigure(from Results) (float64, string) {
 	result, isMeasured := from.Goals[g.Name]
 	if !isMeasured {
 		return 0, ""
@@ -69,9 +69,9 @@ func (r Report) FormatGoals() string {
 	var page eval.Page
 	page.Head(fmt.Sprintf("work | among %d | among %d | last release, among %[2]d | ratio | goal", r.Short.Entries, r.Long.Entries))
 	for _, goal := range Goals {
-		short, shortText := goal.readFigure(r.Short)
-		long, longText := goal.readFigure(r.Long)
-		base, releaseText := goal.readFigure(r.Release)
+		short, shortText := goal.ReadFigure(r.Short)
+		long, longText := goal.ReadFigure(r.Long)
+		base, releaseText := goal.ReadFigure(r.Release)
 		against := "of the release"
 		if goal.IsOfGrowth {
 			base, against = short, "of the short list"

@@ -54,9 +54,21 @@ func TestWidth(t *testing.T) {
 	}
 	must(t, benchmarks.WriteJSON("../../../../benchmarks/out", "width", report))
 	if len(goals) == len(benchmarks.Goals) && report.Long.Entries >= 100_000 && len(report.Long.Goals) == len(goals) {
-		section := "#" + report.Machine.Heading("Results", "make bench-width") + report.FormatGoals() // It is part of a section.
+		section := "#" + report.Machine.Heading("Results", "make bench-width") + formatCosts(report) // It is part of a section.
 		must(t, benchmarks.WriteSection("../../../../docs/benchmarks", "width", section))
 	}
+}
+
+// formatCosts returns the manual's table. It leaves out the goals and the last release, which tell a user nothing.
+func formatCosts(report benchmarks.Report) string {
+	var page eval.Page
+	page.Head(fmt.Sprintf("work | among %d | among %d", report.Short.Entries, report.Long.Entries))
+	for _, goal := range benchmarks.Goals {
+		_, short := goal.ReadFigure(report.Short)
+		_, long := goal.ReadFigure(report.Long)
+		page.Row(goal.Work, short, long)
+	}
+	return page.String()
 }
 
 func isChosen(pattern, name string) bool {
