@@ -100,6 +100,11 @@ func (c Cells) ReadBool() bool {
 
 // ReadInstant reads a day with or without a time, which is in UTC unless it names its zone. With end, a bare day gives its last second.
 func ReadInstant(text Text, end bool) (time.Time, *cell.Error) {
+	// Vigie's own exports have this form. Patterns would take almost as long for it as all the rest of the row.
+	if t, err := time.Parse("2006-01-02T15:04:05Z", text.Value); err == nil && text.Column == "" {
+		_, outOfRange := text.Dates.Read(t.Format(time.DateOnly))
+		return t.Round(time.Millisecond), outOfRange
+	}
 	d, err := text.Dates.Read(text.Value)
 	switch {
 	case err != nil || d.IsZero():
