@@ -123,7 +123,9 @@ func (r *ReleaseSearcher) searchStop(ctx context.Context, id watchlist.Adjudicat
 		return nil
 	}
 	basis := r.readBasis(stop)
-	if err := r.awaitIndexes(ctx); err != nil {
+	// The indexes follow the registry by a moment.
+	index, _, _ := r.Records.Registry.Position()
+	if err := r.WaitIndex(ctx, index); err != nil {
 		return err
 	}
 	papers, photos, err := r.readTraveller(ctx, stop[0].Record)
@@ -201,12 +203,6 @@ func (r *ReleaseSearcher) isLeftToPost(stop lifecycle.Stop) bool {
 		post, _ := watchlist.SplitAccount(a.Encounter.By)
 		return post != "" && r.Records.Now().UnixMilli() < max(a.ChangedAt, a.EndedAt)+postSearchTimeout
 	})
-}
-
-// awaitIndexes waits until the indexes have all that the registry has, since they follow it by a moment.
-func (r *ReleaseSearcher) awaitIndexes(ctx context.Context) error {
-	index, _, _ := r.Records.Registry.Position()
-	return r.WaitIndex(ctx, index)
 }
 
 // foundLead is a candidate or, if its Entry is nil, a reported document.
