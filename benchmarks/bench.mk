@@ -171,7 +171,7 @@ sim: ## SEEDS simulated clusters under faults (goes on where it was ended), or o
 	@if [ -n "$(SEED)" ]; then $(SIM) -run '^TestSimulation$$' ./node/sim; else VIGIE_SIM_SEEDS=$(SEEDS) $(SIM) -run '^TestLongRing$$' ./node/sim; fi
 
 sim-short: ## simulated clusters under faults: 24 cluster-hours
-	$(SIM) -run '^TestSimulation$$' ./node/sim
+	$(SIM) -run '^TestSimulation$$' ./node/sim -ring 24h
 
 sim-bugs soak fuzz-search: SIZE = large
 sim-bugs: ## the simulation must find each planted bug within 300 seeds

@@ -3,6 +3,7 @@ package sim
 import (
 	"bufio"
 	"encoding/json"
+	"flag"
 	"fmt"
 	"os"
 	"path/filepath"
@@ -36,6 +37,8 @@ func complain(t *testing.T, r *result) {
 		r.Seed, r.Violations, r.AckedLost, r.HashMismatches, r.MatchUnavailable, r.Seed, plan(r.Seed), r.Details, strings.Join(r.Log, "\n"))
 }
 
+var ringLength = flag.Duration("ring", 2*time.Hour, "the virtual time that the seeds of TestSimulation take together")
+
 // TestSimulation is the short ring: whole nodes in virtual time, under faults.
 // VIGIE_SIM_SEED runs that seed alone, VIGIE_SIM_TIMES times.
 func TestSimulation(t *testing.T) {
@@ -53,7 +56,7 @@ func TestSimulation(t *testing.T) {
 		}
 		t.Logf("%s", plan(seed))
 	} else {
-		for seed := uint64(1); hours < ringLength; seed++ {
+		for seed := uint64(1); hours < *ringLength; seed++ {
 			list = append(list, seed)
 			hours += plan(seed).Length
 		}
