@@ -20,6 +20,7 @@ import (
 
 	"vigie/api/client"
 	"vigie/cluster/clustertest"
+	"vigie/internal/testkit"
 )
 
 const guideShare = "identity,documents,templates,reports"
@@ -164,19 +165,25 @@ func openRoutes(t *testing.T) (w *routeWorld, groups [][]*route) {
 		carryFile(w.keeper.in(t), "GMB", courier.admin.in(t))
 		carryFile(courier.admin.in(t), "SEN", w.keeper.in(t))
 	}
-	return w, [][]*route{{partner, itsPost}, {cutOff}, {courier}, {voter, linked}}
+	return w, [][]*route{{partner, itsPost}, {courier}, {cutOff}, {voter, linked}}
 }
 
 // TestE2ERoutes runs every case on every route. docs/reference/sharing.md lists how the routes may differ.
+// Below the large size, each case takes one route abroad and one at home, in turn.
 func TestE2ERoutes(t *testing.T) {
 	t.Parallel()
 	w, groups := openRoutes(t)
+	routes := slices.Concat(groups...)
+	// The first half of the routes is abroad, and the second at home.
+	turns := len(routes) / 2
 	var running sync.WaitGroup
 	for _, group := range groups {
 		running.Go(func() {
 			for _, r := range group {
-				for _, c := range routeCases {
-					t.Run(r.name+"/"+c.name, func(t *testing.T) { c.play(w.beginCase(t, r)) })
+				for i, c := range routeCases {
+					if testkit.RunsSize(testkit.Large) || i%turns == slices.Index(routes, r)%turns {
+						t.Run(r.name+"/"+c.name, func(t *testing.T) { c.play(w.beginCase(t, r)) })
+					}
 				}
 			}
 		})
