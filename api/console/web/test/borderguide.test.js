@@ -1,4 +1,4 @@
-// size: medium
+// size: large
 import { runInBrowser } from './suite.js'
 
 await runInBrowser('./borderguide.js')

@@ -1,5 +1,5 @@
 // Every page of the office in every role, on a country of real nodes. A keeper closes a case, and a server dies.
-// size: medium
+// size: large
 import assert from 'node:assert/strict'
 import { existsSync } from 'node:fs'
 import { test } from 'node:test'

@@ -1,5 +1,5 @@
 // `vigie demo` as a visitor meets it: the start page, the tour, and the console at its printed address.
-// size: medium
+// size: large
 import assert from 'node:assert/strict'
 import { execFile } from 'node:child_process'
 import { mkdtemp, rm } from 'node:fs/promises'

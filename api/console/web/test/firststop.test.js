@@ -1,5 +1,5 @@
 // The first window of a stop has the order, the step reached, the comparison, and the verdicts or the next measure.
-// size: medium
+// size: large
 import assert from 'node:assert/strict'
 import { existsSync } from 'node:fs'
 import { test } from 'node:test'
